@@ -21,6 +21,7 @@ import dev.inlay.scheduler.JobTarget;
 import java.util.Iterator;
 import java.util.function.BiFunction;
 import java.util.function.Function;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.reactivestreams.Publisher;
 import reactor.core.publisher.Flux;
@@ -40,18 +41,22 @@ record DefaultJobClient(RawJobClient jobs, JobScheduler scheduler, JobRegistry h
 
     @Override
     public Mono<Void> schedule(String name, JobOptions options, @Nullable Object data) {
-        return schedule(name, options, data, true);
+        return Mono.deferContextual(caller -> schedule(name, () -> job(name, options, data, dataType(caller)), true));
     }
 
     @Override
     public Mono<Boolean> scheduleIfAbsent(String name, JobOptions options, @Nullable Object data) {
-        return schedule(name, options, data, false)
+        return Mono.deferContextual(caller -> scheduleIfAbsent(name, () -> job(name, options, data, dataType(caller))));
+    }
+
+    Mono<Boolean> scheduleIfAbsent(String name, Supplier<dev.inlay.scheduler.Job> job) {
+        return schedule(name, job, false)
                 .thenReturn(true)
                 .onErrorResume(JobException::isDuplicate, present -> Mono.just(false));
     }
 
-    private Mono<Void> schedule(String name, JobOptions options, @Nullable Object data, boolean overwrite) {
-        return Mono.deferContextual(caller -> jobs.schedule(job(name, options, data, caller), overwrite))
+    Mono<Void> schedule(String name, Supplier<dev.inlay.scheduler.Job> job, boolean overwrite) {
+        return Mono.defer(() -> jobs.schedule(job.get(), overwrite))
                 .onErrorMap(error -> explain("schedule", name, error));
     }
 
@@ -110,11 +115,8 @@ record DefaultJobClient(RawJobClient jobs, JobScheduler scheduler, JobRegistry h
         return DataTypes.withContext(handlers.captureContext(caller));
     }
 
-    dev.inlay.scheduler.Job job(String name, JobOptions options, @Nullable Object data, ContextView caller) {
-        return jobOf(
-                name,
-                options,
-                new JobData(dataType(caller), data == null ? new byte[0] : TypedValue.encode(data, json)));
+    dev.inlay.scheduler.Job job(String name, JobOptions options, @Nullable Object data, String dataType) {
+        return jobOf(name, options, new JobData(dataType, data == null ? new byte[0] : TypedValue.encode(data, json)));
     }
 
     private static dev.inlay.scheduler.Job jobOf(String name, JobOptions options, JobData data) {

@@ -42,26 +42,30 @@ record TransactionalJobClient(
 
     @Override
     public Mono<Void> schedule(String name, JobOptions options, @Nullable Object data) {
-        return offer(
-                        Operation.SCHEDULE,
-                        name,
-                        caller -> scheduling(Operation.SCHEDULE, immediate.job(name, options, data, caller)))
-                .flatMap(isStored -> isStored ? Mono.empty() : immediate.schedule(name, options, data));
+        return Mono.deferContextual(caller -> {
+            Supplier<Job> job = job(name, options, data, caller);
+            return offer(Operation.SCHEDULE, name, () -> scheduling(Operation.SCHEDULE, job.get()))
+                    .flatMap(isStored -> isStored ? Mono.empty() : immediate.schedule(name, job, true));
+        });
+    }
+
+    /** Captures the context at once, because a lookup in the outbox continues on another thread. */
+    private Supplier<Job> job(String name, JobOptions options, @Nullable Object data, ContextView caller) {
+        String dataType = immediate.dataType(caller);
+        return () -> immediate.job(name, options, data, dataType);
     }
 
     @Override
     public Mono<Boolean> scheduleIfAbsent(String name, JobOptions options, @Nullable Object data) {
         return Mono.deferContextual(caller -> {
             Operation operation = Operation.SCHEDULE_IF_ABSENT;
+            Supplier<Job> job = job(name, options, data, caller);
             Mono<Boolean> isAbsent = Mono.defer(() -> get(name))
                     .hasElement()
                     .map(exists -> !exists)
                     .cache();
-            return outbox.offer(
-                            JobChange.topic(operation, name),
-                            () -> scheduling(operation, immediate.job(name, options, data, caller)),
-                            isAbsent)
-                    .flatMap(isStored -> isStored ? isAbsent : immediate.scheduleIfAbsent(name, options, data));
+            return outbox.offer(JobChange.topic(operation, name), () -> scheduling(operation, job.get()), isAbsent)
+                    .flatMap(isStored -> isStored ? isAbsent : immediate.scheduleIfAbsent(name, job));
         });
     }
 
@@ -70,7 +74,7 @@ record TransactionalJobClient(
         if (isOfTasks(name)) {
             return deleteTasks(immediate.delete(name));
         }
-        return offer(Operation.DELETE, name, caller -> deleting(Operation.DELETE, name))
+        return offer(Operation.DELETE, name, () -> deleting(Operation.DELETE, name))
                 .flatMap(isStored -> isStored ? Mono.empty() : immediate.delete(name));
     }
 
@@ -79,7 +83,7 @@ record TransactionalJobClient(
         if (isOfTasks(namePrefix)) {
             return deleteTasks(immediate.deleteAll(namePrefix));
         }
-        return offer(Operation.DELETE_ALL, namePrefix, caller -> deleting(Operation.DELETE_ALL, namePrefix))
+        return offer(Operation.DELETE_ALL, namePrefix, () -> deleting(Operation.DELETE_ALL, namePrefix))
                 .flatMap(isStored -> isStored ? Mono.empty() : immediate.deleteAll(namePrefix));
     }
 
@@ -137,9 +141,8 @@ record TransactionalJobClient(
                 .toList());
     }
 
-    private Mono<Boolean> offer(Operation operation, String name, Function<ContextView, PublishRequest> change) {
-        return Mono.deferContextual(
-                caller -> outbox.offer(JobChange.topic(operation, name), () -> change.apply(caller)));
+    private Mono<Boolean> offer(Operation operation, String name, Supplier<PublishRequest> change) {
+        return Mono.defer(() -> outbox.offer(JobChange.topic(operation, name), change));
     }
 
     private PublishRequest scheduling(Operation operation, Job job) {

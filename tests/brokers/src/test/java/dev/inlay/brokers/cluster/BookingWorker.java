@@ -1,26 +1,26 @@
 package dev.inlay.brokers.cluster;
 
+import dev.inlay.job.BlockingJobClient;
+import dev.inlay.job.Durable;
+import dev.inlay.job.JobClient;
+import dev.inlay.job.JobContext;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.concurrent.locks.ReentrantLock;
+import java.util.stream.IntStream;
+import org.awaitility.Awaitility;
+import org.springframework.boot.SpringApplication;
+import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
+import org.springframework.jdbc.core.JdbcTemplate;
+import org.springframework.scheduling.annotation.EnableScheduling;
 import org.springframework.scheduling.annotation.Scheduled;
 import org.springframework.transaction.ConfigurableTransactionManager;
-import dev.inlay.job.JobClient;
-import org.springframework.boot.SpringApplication;
-import java.util.concurrent.locks.ReentrantLock;
-import org.awaitility.Awaitility;
-import java.nio.file.Files;
-import org.springframework.transaction.annotation.Transactional;
-import java.nio.file.Path;
-import org.springframework.transaction.support.TransactionTemplate;
-import org.springframework.transaction.support.TransactionSynchronizationManager;
 import org.springframework.transaction.TransactionExecution;
-import dev.inlay.job.JobContext;
-import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
 import org.springframework.transaction.TransactionExecutionListener;
-import dev.inlay.job.BlockingJobClient;
-import org.springframework.jdbc.core.JdbcTemplate;
-import java.util.stream.IntStream;
-import dev.inlay.job.Durable;
+import org.springframework.transaction.annotation.Transactional;
 import org.springframework.transaction.support.TransactionSynchronization;
-import org.springframework.scheduling.annotation.EnableScheduling;
+import org.springframework.transaction.support.TransactionSynchronizationManager;
+import org.springframework.transaction.support.TransactionTemplate;
 
 /** An instance with transactional tasks and schedules. Its test controls it through tables, and through files in its home folder. */
 @EnableAutoConfiguration
@@ -46,7 +46,9 @@ class BookingWorker {
     }
 
     public static void main(String[] arguments) {
-        SpringApplication.run(BookingWorker.class, arguments).getBean(ConfigurableTransactionManager.class).addListener(new Pause());
+        SpringApplication.run(BookingWorker.class, arguments)
+                .getBean(ConfigurableTransactionManager.class)
+                .addListener(new Pause());
         System.out.println("> ready");
     }
 
@@ -55,7 +57,8 @@ class BookingWorker {
 
         @Override
         public void beforeCommit(TransactionExecution transaction) {
-            if (transaction.getTransactionName().endsWith(".book") && HOME.resolve("pause-" + PID).toFile().delete()) {
+            if (transaction.getTransactionName().endsWith(".book")
+                    && HOME.resolve("pause-" + PID).toFile().delete()) {
                 TICK_COMMIT.lock();
                 try {
                     ProcessSignals.send("STOP", PID);
@@ -77,13 +80,16 @@ class BookingWorker {
         sql.query("select low, high from orders where low not in (select low from taken)", row -> {
             int low = row.getInt(1);
             sql.update("insert into taken values (?)", low);
-            jobs.enqueueAll(BookingWorker.class, IntStream.range(low, row.getInt(2)).boxed().toList(), (worker, id) -> {
-                if (id < 0) {
-                    worker.export(id);
-                } else {
-                    worker.book(id);
-                }
-            });
+            jobs.enqueueAll(
+                    BookingWorker.class,
+                    IntStream.range(low, row.getInt(2)).boxed().toList(),
+                    (worker, id) -> {
+                        if (id < 0) {
+                            worker.export(id);
+                        } else {
+                            worker.book(id);
+                        }
+                    });
         });
         Thread.sleep(300);
         TransactionSynchronizationManager.registerSynchronization(new TransactionSynchronization() {

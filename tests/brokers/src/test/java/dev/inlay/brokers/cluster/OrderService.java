@@ -87,7 +87,8 @@ final class OrderService implements AutoCloseable {
     }
 
     void signal(String name) {
-ProcessSignals.send(name, process.handle().pid());}
+        ProcessSignals.send(name, process.handle().pid());
+    }
 
     void awaitExit() {
         assertThat(process.handle().onExit()).succeedsWithin(Duration.ofMinutes(1));

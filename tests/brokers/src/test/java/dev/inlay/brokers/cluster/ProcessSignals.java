@@ -1,8 +1,9 @@
 package dev.inlay.brokers.cluster;
 
-import java.io.UncheckedIOException;
-import java.io.IOException;
 import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.io.UncheckedIOException;
 
 /** Sends the signals for which Java has no method. */
 final class ProcessSignals {
@@ -11,7 +12,12 @@ final class ProcessSignals {
 
     static void send(String signal, long pid) {
         try {
-            assertThat(new ProcessBuilder("kill", "-" + signal, Long.toString(pid)).start().onExit().join().exitValue()).isZero();
+            assertThat(new ProcessBuilder("kill", "-" + signal, Long.toString(pid))
+                            .start()
+                            .onExit()
+                            .join()
+                            .exitValue())
+                    .isZero();
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }

@@ -67,13 +67,13 @@ class TaskCrashTests {
     static ChildProcess start(Class<?> main, ChaosDatabase database, Path folder, int index, String... properties) {
         List<String> command = new ArrayList<>(ChildProcess.javaCommand(
                 List.of("-XX:TieredStopAtLevel=1", "-XX:+UseSerialGC", "-Xmx256m", "-Dworker=" + index),
-main,
+                main,
                 "--spring.application.name=tasks",
                 "--spring.main.web-application-type=none",
                 "--inlay.host-address=127.0.0.1",
                 "--spring.main.keep-alive=true"));
         command.addAll(database.properties());
-command.addAll(List.of(properties));
+        command.addAll(List.of(properties));
         return ChildProcess.start(command, Map.of("HOME", folder.toString()), folder.resolve(index + ".log"));
     }
 

@@ -1,25 +1,26 @@
 package dev.inlay.brokers.cluster;
 
-import java.util.concurrent.Callable;
-import java.util.ArrayList;
-import java.util.Deque;
-import java.nio.file.Files;
-import org.junit.jupiter.api.io.TempDir;
-import java.nio.file.Path;
-import org.springframework.jdbc.datasource.DriverManagerDataSource;
-import org.junit.jupiter.params.provider.EnumSource;
-import org.junit.jupiter.params.ParameterizedTest;
-import java.util.List;
-import java.time.Duration;
-import org.junit.jupiter.api.AfterEach;
-import org.springframework.jdbc.core.JdbcTemplate;
-import java.util.stream.IntStream;
-import java.util.stream.Stream;
-import java.util.ArrayDeque;
-import java.io.IOException;
-import dev.inlay.testkit.process.ChildProcess;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
+
+import dev.inlay.testkit.process.ChildProcess;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Deque;
+import java.util.List;
+import java.util.concurrent.Callable;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
+import org.springframework.jdbc.core.JdbcTemplate;
+import org.springframework.jdbc.datasource.DriverManagerDataSource;
 
 /** Three processes of {@link BookingWorker} go through ten rolling restarts, a pause and a kill, each in the middle of a backlog. */
 class TaskRestartTests {
@@ -39,7 +40,10 @@ class TaskRestartTests {
     @AfterEach
     void stop() throws IOException {
         all.forEach(worker -> worker.handle().destroyForcibly());
-        all.forEach(worker -> worker.lines().stream().filter(line -> line.matches(".* (WARN|ERROR) .*")).limit(20).forEach(System.out::println));
+        all.forEach(worker -> worker.lines().stream()
+                .filter(line -> line.matches(".* (WARN|ERROR) .*"))
+                .limit(20)
+                .forEach(System.out::println));
         all.forEach(ChildProcess::close);
         database.close();
     }
@@ -49,7 +53,12 @@ class TaskRestartTests {
     void eachTaskAndEachScheduledRunCommitsExactlyOnce(ChaosDatabase.Kind kind) throws Exception {
         database = kind.start(home);
         sql = new JdbcTemplate(new DriverManagerDataSource(database.jdbcUrl()));
-        Stream.of("booked (id int, pid bigint)", "ticks (due bigint)", "months (attempt int)", "orders (low int, high int)", "taken (low int)")
+        Stream.of(
+                        "booked (id int, pid bigint)",
+                        "ticks (due bigint)",
+                        "months (attempt int)",
+                        "orders (low int, high int)",
+                        "taken (low int)")
                 .forEach(table -> sql.execute("create table " + table));
         IntStream.range(0, 3).forEach(each -> startWorker());
         shareLongTasks();
@@ -72,15 +81,25 @@ class TaskRestartTests {
         until(() -> count("booked") >= ordered && count("months") > 0 && ticks().containsAll(begunTicks));
         until(() -> count("inlay_cluster_jobs where job_key like '%inlay.task:%'") == 0);
         alive.forEach(ChildProcess::close);
-        assertThat(sql.queryForList("select id from booked order by id", Integer.class)).isEqualTo(IntStream.range(0, 5_000).boxed().toList());
+        assertThat(sql.queryForList("select id from booked order by id", Integer.class))
+                .isEqualTo(IntStream.range(0, 5_000).boxed().toList());
         assertThat(ticks()).doesNotHaveDuplicates();
-        assertThat(sql.queryForList("select attempt from months", Integer.class)).containsExactly(1);
+        assertThat(sql.queryForList("select attempt from months", Integer.class))
+                .containsExactly(1);
         assertThat(count("inlay_cluster_jobs where queue = 'failed'")).isZero();
     }
 
     /** The lease is long, because a start stalls the others on a small machine. */
     private void startWorker() {
-        ChildProcess worker = TaskCrashTests.start(BookingWorker.class, database, home, all.size(), "--inlay.defaults=3", "--inlay.shutdown-grace=500ms", "--inlay.cluster.lease=10s", "--days=" + (1 + all.size()));
+        ChildProcess worker = TaskCrashTests.start(
+                BookingWorker.class,
+                database,
+                home,
+                all.size(),
+                "--inlay.defaults=3",
+                "--inlay.shutdown-grace=500ms",
+                "--inlay.cluster.lease=10s",
+                "--days=" + (1 + all.size()));
         all.add(worker);
         alive.add(worker);
         worker.awaitReady(() -> worker.lines().contains("> ready"));
@@ -88,7 +107,10 @@ class TaskRestartTests {
 
     private void shareLongTasks() throws IOException {
         sql.update("insert into orders values (?, 0)", -BookingWorker.EXPORTS);
-        until(() -> all.stream().filter(worker -> !printed(List.of(worker), "export").isEmpty()).count() > 1);
+        until(() -> all.stream()
+                        .filter(worker -> !printed(List.of(worker), "export").isEmpty())
+                        .count()
+                > 1);
         Files.createFile(home.resolve("exported"));
     }
 
@@ -100,7 +122,9 @@ class TaskRestartTests {
     private void orderUntilBusy(ChildProcess worker, int tasks) {
         int first = ordered;
         order(tasks);
-        until(() -> count("booked where id >= " + first + " and pid = " + worker.handle().pid()) > 0);
+        until(() -> count("booked where id >= " + first + " and pid = "
+                        + worker.handle().pid())
+                > 0);
     }
 
     /** The others must take over all tasks but the few whose rows the paused instance has locked. */

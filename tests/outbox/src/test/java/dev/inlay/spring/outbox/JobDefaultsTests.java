@@ -13,9 +13,13 @@ import dev.inlay.job.BlockingJobClient;
 import dev.inlay.job.JobClient;
 import dev.inlay.job.JobOptions;
 import dev.inlay.job.ScheduledJob;
+import dev.inlay.job.internal.run.DataTypes;
+import dev.inlay.job.internal.run.JobRegistry;
+import dev.inlay.scheduler.JobTarget;
 import dev.inlay.spring.autoconfigure.InlayAutoConfiguration;
 import dev.inlay.spring.autoconfigure.InlayMethodAutoConfiguration;
 import dev.inlay.spring.autoconfigure.InlayOutboxAutoConfiguration;
+import dev.inlay.workflow.internal.LazyWorkflows;
 import io.r2dbc.spi.ConnectionFactories;
 import io.r2dbc.spi.ConnectionFactory;
 import java.nio.file.Path;
@@ -24,6 +28,7 @@ import java.sql.SQLException;
 import java.sql.SQLTransientConnectionException;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.UUID;
 import java.util.stream.IntStream;
 import javax.sql.DataSource;
@@ -473,5 +478,28 @@ class JobDefaultsTests {
                             second.getBean(InlayRuntime.class).secondInstanceWarning())
                     .contains("uses the same database", "inlay.cluster.store"));
         }));
+    }
+
+    @Test
+    void a_job_keeps_the_context_of_its_caller_although_the_outbox_is_asked_first() {
+        withJdbc(VERSION_2).run(context -> {
+            InlayRuntime runtime = context.getBean(InlayRuntime.class);
+            runtime.client(JobRegistry.class)
+                    .setContext(
+                            caller -> Map.of("thread", Thread.currentThread().getName()));
+            commit(() -> jobs(context).schedule("committed", LATER));
+            jobs(context).schedule("replacing", LATER);
+            jobs(context).scheduleIfAbsent("absent", LATER);
+
+            awaitJobs(context, "committed", "replacing", "absent");
+            assertThat(runtime.client(LazyWorkflows.class)
+                            .context()
+                            .scheduler()
+                            .list(JobTarget.APPLICATION)
+                            .collectList()
+                            .block(LIMIT))
+                    .extracting(job -> DataTypes.contextOf(job.data().type()).get("thread"))
+                    .containsOnly(Thread.currentThread().getName());
+        });
     }
 }

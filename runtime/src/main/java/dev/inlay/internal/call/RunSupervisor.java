@@ -30,7 +30,7 @@ public final class RunSupervisor {
     private final TimeSource time;
     private final Set<SupervisedRun> running = ConcurrentHashMap.newKeySet();
     private volatile boolean isShuttingDown;
-    private volatile boolean isGraceOver;
+    private volatile boolean isClosed;
 
     /**
      * How long a run may take.
@@ -53,9 +53,9 @@ public final class RunSupervisor {
         return Mono.deferContextual(subscriber -> {
             running.add(run);
             run.onEnd(() -> running.remove(run));
-            run.onStop(() -> awaitEnd(run, limits));
+            run.onStop(stop -> awaitEnd(run, stop, limits));
             Duration timeout = limits.timeout();
-            if (isGraceOver) {
+            if (isClosed) {
                 run.stop(RunStop.shutdown());
             } else if (timeout != null) {
                 stopOn(
@@ -79,10 +79,14 @@ public final class RunSupervisor {
         return admitted == null ? Mono.delay(duration, time.scheduler()) : admitted.after(duration);
     }
 
-    private void awaitEnd(SupervisedRun run, Limits limits) {
-        RunStop stop = Objects.requireNonNull(run.stopOrder());
-        cancelStatements(run);
-        untilEnd(run, Mono.delay(REPORT_AFTER, time.uncontrolled().scheduler()).doOnNext(late -> report(run, stop)));
+    /** A timeout also limits the wait for a run that was cancelled before. */
+    private void awaitEnd(SupervisedRun run, RunStop stop, Limits limits) {
+        if (stop.equals(run.stopOrder())) {
+            cancelStatements(run);
+            untilEnd(
+                    run,
+                    Mono.delay(REPORT_AFTER, time.uncontrolled().scheduler()).doOnNext(late -> report(run, stop)));
+        }
 
         Duration stopTimeout = limits.stopTimeout();
         if (stopTimeout == null || (stop.cause() != StopCause.TIMEOUT && run.thread() != null)) {
@@ -100,7 +104,7 @@ public final class RunSupervisor {
 
     /** For a run that needs nothing else of a supervisor, because a caller waits for it and limits its time. */
     public static void cancelStatementsOnStop(SupervisedRun run) {
-        run.onStop(() -> cancelStatements(run));
+        run.onStop(stop -> cancelStatements(run));
     }
 
     /** A database follows no virtual time. Sending a cancellation is not interrupted, so the timer is left to run out. */
@@ -136,15 +140,20 @@ public final class RunSupervisor {
         isShuttingDown = true;
     }
 
-    /** Stops all runs, and lets none begin. Completes when they have really ended. */
-    public Mono<Void> stopAll() {
+    /** Lets no further run begin. Completes when the others have really ended. */
+    public Mono<Void> drain() {
         isShuttingDown = true;
-        isGraceOver = true;
-        List<SupervisedRun> all = List.copyOf(running);
-        all.forEach(run -> run.stop(RunStop.shutdown()));
-        return Mono.when(all.stream()
+        isClosed = true;
+        return Mono.when(running.stream()
                 .map(run -> Mono.<Void>create(sink -> run.onEnd(sink::success)))
                 .toList());
+    }
+
+    /** The same, and stops them. */
+    public Mono<Void> stopAll() {
+        Mono<Void> ended = drain();
+        running.forEach(run -> run.stop(RunStop.shutdown()));
+        return ended;
     }
 
     /** The methods that are still running. */

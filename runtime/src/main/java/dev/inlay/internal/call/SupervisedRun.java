@@ -8,6 +8,7 @@ import java.util.concurrent.Callable;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Future;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import reactor.core.publisher.BaseSubscriber;
 import reactor.core.publisher.Mono;
@@ -59,7 +60,7 @@ public final class SupervisedRun {
     private @Nullable Thread thread;
     private @Nullable CompletionStage<?> stage;
     private @Nullable RunTransactions transactions;
-    private Runnable onStop = NOTHING;
+    private Consumer<RunStop> onStop = order -> {};
     private Runnable onEnd = NOTHING;
 
     private volatile @Nullable RunStop stop;
@@ -146,7 +147,7 @@ public final class SupervisedRun {
         }
     }
 
-    /** Does not wait. Only the first stop has an effect. */
+    /** Does not wait. Only the first stop reaches the method. */
     public void stop(RunStop order) {
         stop(order, true);
     }
@@ -159,18 +160,18 @@ public final class SupervisedRun {
     private boolean stop(RunStop order, boolean interrupts) {
         Runnable next;
         synchronized (this) {
-            if (stop != null
-                    || state == State.RETURNED
-                    || state == State.ENDED
-                    || (!interrupts && state != State.WAITING)) {
+            if (state == State.RETURNED || state == State.ENDED || (!interrupts && state != State.WAITING)) {
                 return false;
             }
-            stop = order;
-            if (thread != null) {
-                thread.interrupt();
+            if (stop == null) {
+                stop = order;
+                if (thread != null) {
+                    thread.interrupt();
+                }
             }
             if (state == State.ON_THREAD || state == State.IN_STAGE) {
-                next = onStop;
+                Consumer<RunStop> listener = onStop;
+                next = () -> listener.accept(order);
             } else {
                 state = State.RETURNED;
                 next = () -> {
@@ -246,8 +247,8 @@ public final class SupervisedRun {
         action.run();
     }
 
-    /** Sets the action for a stop that leaves the method running. To be called before the method begins. */
-    synchronized void onStop(Runnable action) {
+    /** Sets the action for each stop that leaves the method running. To be called before the method begins. */
+    synchronized void onStop(Consumer<RunStop> action) {
         onStop = action;
     }
 

@@ -154,4 +154,22 @@ class SupervisedRunTests {
                     .contains("Mails.send was stopped", "cure:", "getStackTrace");
         }
     }
+
+    @Test
+    void the_timeout_limits_the_wait_for_a_method_that_has_ignored_its_cancellation() {
+        RunStop cancellation = RunStop.cancellation("not wanted");
+        ReturnStyle.Code method = none -> {
+            run.stop(cancellation);
+            clock.advanceTimeBy(Duration.ofMinutes(11));
+            return seen.add("returned");
+        };
+        Mono<Object> call = run.call(
+                ReturnStyle.VALUE, method, new Object[0], code -> InterruptibleCall.on(Schedulers.immediate(), code));
+
+        supervisor
+                .supervise(run, new RunSupervisor.Limits(Duration.ofMinutes(10), Duration.ofMinutes(1)), call)
+                .subscribe(seen::add, seen::add);
+
+        assertThat(seen).containsExactly(cancellation.reason(), "returned");
+    }
 }

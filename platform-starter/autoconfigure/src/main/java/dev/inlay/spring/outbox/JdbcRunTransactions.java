@@ -3,22 +3,37 @@ package dev.inlay.spring.outbox;
 import dev.inlay.job.internal.delivery.TriggerClaim;
 import dev.inlay.time.BlockingCalls;
 import java.sql.Connection;
+import java.sql.SQLException;
+import java.sql.Statement;
 import java.util.Objects;
 import javax.sql.DataSource;
 import org.jspecify.annotations.Nullable;
+import org.springframework.dao.DataAccessException;
 import org.springframework.jdbc.core.JdbcTemplate;
 import org.springframework.jdbc.datasource.ConnectionHolder;
+import org.springframework.transaction.TransactionExecution;
+import org.springframework.transaction.TransactionStatus;
 import org.springframework.transaction.support.TransactionSynchronizationManager;
 
 /** What a run does with the connection of the thread's transaction. Apart, because {@code spring-jdbc} is optional. */
 final class JdbcRunTransactions {
 
+    /** PostgreSQL's state for a statement in a transaction that an earlier error has aborted. */
+    private static final String ABORTED = "25P02";
+
     private final DataSource source;
+    private final @Nullable Object entityManagerFactory;
     private final JdbcCaller caller;
 
-    JdbcRunTransactions(DataSource source) {
+    /** @param entityManagerFactory null without JPA */
+    JdbcRunTransactions(DataSource source, @Nullable Object entityManagerFactory) {
+        this.entityManagerFactory = entityManagerFactory;
         this.source = source;
-        this.caller = new JdbcCaller(new JdbcTemplate(source));
+        this.caller = new JdbcCaller(new JdbcTemplate(source) {
+            /** A transaction may commit after its deadline. Spring would not even roll it back for the exception of that deadline. */
+            @Override
+            protected void applyStatementSettings(Statement statement) {}
+        });
     }
 
     /** Null if the transaction manager does not share its connection. */
@@ -30,12 +45,37 @@ final class JdbcRunTransactions {
     }
 
     /** See {@link TriggerClaim#completeIn}. At the level serializable, the results of different jobs could conflict. */
-    @Nullable Runnable complete(TriggerClaim claim) {
+    @Nullable Runnable complete(TriggerClaim claim, TransactionExecution transaction) {
         boolean isSerializable = Objects.equals(
                 TransactionSynchronizationManager.getCurrentTransactionIsolationLevel(),
                 Connection.TRANSACTION_SERIALIZABLE);
-        return isSerializable || !TransactionSynchronizationManager.hasResource(source)
+        if (isSerializable
+                || claim == TriggerClaim.PERMANENT
+                || !TransactionSynchronizationManager.hasResource(source)) {
+            return null;
+        }
+        if (flushesAtCommit() && transaction instanceof TransactionStatus status) {
+            // Otherwise the row of the job would be locked during the whole flush.
+            status.flush();
+        }
+        try {
+            return BlockingCalls.await(claim.completeIn(caller), "a commit", "R2DBC");
+        } catch (DataAccessException e) {
+            // The method has caught an error, such as a duplicate key, and is content that nothing commits.
+            if (e.getCause() instanceof SQLException cause && ABORTED.equals(cause.getSQLState())) {
+                return null;
+            }
+            throw e;
+        }
+    }
+
+    private boolean flushesAtCommit() {
+        Object holder = entityManagerFactory == null
                 ? null
-                : BlockingCalls.await(claim.completeIn(caller), "a commit", "R2DBC");
+                : TransactionSynchronizationManager.getResource(entityManagerFactory);
+        return holder != null
+                && !"MANUAL"
+                        .equals(String.valueOf(
+                                ConnectionPools.property(holder, "entityManager.delegate.hibernateFlushMode")));
     }
 }

@@ -29,7 +29,8 @@ record RunTransactionListener(@Nullable JdbcRunTransactions jdbc) implements Tra
                         manager,
                         new RunTransactionListener(
                                 ConnectionPools.property(manager, "dataSource") instanceof DataSource source
-                                        ? new JdbcRunTransactions(source)
+                                        ? new JdbcRunTransactions(
+                                                source, ConnectionPools.property(manager, "entityManagerFactory"))
                                         : null));
             }
             return bean;
@@ -71,7 +72,7 @@ record RunTransactionListener(@Nullable JdbcRunTransactions jdbc) implements Tra
         run.transactions().checkCommit(open);
         if (!transaction.isReadOnly()) {
             try {
-                useClaim(ActiveRun.currentClaim(), open);
+                useClaim(ActiveRun.currentClaim(), open, transaction);
             } catch (RunAbortedException lost) {
                 run.stop(RunStop.lostClaim());
                 // The interrupt must not break the rollback.
@@ -81,8 +82,8 @@ record RunTransactionListener(@Nullable JdbcRunTransactions jdbc) implements Tra
         }
     }
 
-    private void useClaim(TriggerClaim claim, RunTransactions.Open open) {
-        Runnable completion = open.hasAllWork() && jdbc != null ? jdbc.complete(claim) : null;
+    private void useClaim(TriggerClaim claim, RunTransactions.Open open, TransactionExecution transaction) {
+        Runnable completion = open.hasAllWork() && jdbc != null ? jdbc.complete(claim, transaction) : null;
         if (completion != null) {
             open.afterCommit(completion);
         } else if (claim.isInDoubt()) {

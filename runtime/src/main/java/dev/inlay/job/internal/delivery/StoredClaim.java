@@ -22,6 +22,10 @@ final class StoredClaim implements TriggerClaim {
     private final JobStore store;
     private final JobTimes times;
     private final TimeSource time;
+
+    /** Whether a transaction has changed the row. Its commit may have taken effect even if it has failed. */
+    private volatile boolean mayBeCompleted;
+
     private volatile boolean isCompleted;
 
     StoredClaim(Delivery delivery, ReplicaLease lease, JobStore store, JobTimes times, TimeSource time) {
@@ -54,20 +58,40 @@ final class StoredClaim implements TriggerClaim {
         Trigger trigger = delivery.trigger();
         NextAttempt next = times.after(trigger, Outcome.SUCCEEDED, delivery.began(), time.now())
                 .next();
-        return store.finishIn(transaction, lease.run(), trigger, next)
-                .flatMap(wasClaimed -> wasClaimed
-                        ? Mono.<Runnable>just(() -> isCompleted = true)
-                        : transaction
+        // Under snapshot isolation, a change of a row that a deployment has replaced would roll the transaction back.
+        Mono<Boolean> mayBeStored = trigger.isRepeating()
+                ? transaction.await(isStored(trigger)
+                        .timeout(CHECK_TIMEOUT, time.uncontrolled().scheduler())
+                        .onErrorReturn(true))
+                : Mono.just(true);
+        return mayBeStored
+                .flatMap(isStored ->
+                        isStored ? store.finishIn(transaction, lease.run(), trigger, next) : Mono.just(false))
+                .flatMap(wasClaimed -> {
+                    if (!wasClaimed) {
+                        return transaction
                                 .await(require(wasDeletedOrReplaced(trigger)))
-                                .then(Mono.empty()));
+                                .then(Mono.empty());
+                    }
+                    mayBeCompleted = true;
+                    return Mono.<Runnable>just(() -> isCompleted = true);
+                });
     }
 
-    /** A run goes on if its job is deleted or replaced. No other replica can have ended the job while this one is registered. */
-    private Mono<Boolean> wasDeletedOrReplaced(Trigger trigger) {
+    private Mono<Boolean> isStored(Trigger trigger) {
         return store.find(trigger.key())
                 .filter(stored -> stored.trigger().generation() == trigger.generation())
-                .map(inAnotherQueue -> false)
-                .switchIfEmpty(store.isRegistered(lease.run()));
+                .hasElement();
+    }
+
+    /**
+     * A run goes on if its job is deleted or replaced. No other replica can have ended the job while this one is registered, but this run
+     * can, if advice retries its method.
+     */
+    private Mono<Boolean> wasDeletedOrReplaced(Trigger trigger) {
+        return mayBeCompleted
+                ? Mono.just(false)
+                : isStored(trigger).flatMap(isStored -> isStored ? Mono.just(false) : store.isRegistered(lease.run()));
     }
 
     private static Mono<Void> require(Mono<Boolean> isValid) {

@@ -5,6 +5,7 @@ import dev.inlay.spring.lifecycle.LifecyclePhases;
 import dev.inlay.time.Durations;
 import dev.inlay.time.TimeSource;
 import java.time.Duration;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.springframework.context.ApplicationContext;
@@ -24,12 +25,16 @@ public final class BackgroundShutdown implements SmartLifecycle, ApplicationList
 
     private final ApplicationContext context;
     private final BackgroundLifecycle background;
+    private final Duration gracePeriod;
     private final Duration timeout;
+    private final TimeSource time = TimeSource.system();
+    private volatile @Nullable Long beganNanos;
     private volatile boolean isRunning;
 
     public BackgroundShutdown(ApplicationContext context, BackgroundLifecycle background, Duration gracePeriod) {
         this.context = context;
         this.background = background;
+        this.gracePeriod = gracePeriod;
         this.timeout = gracePeriod.compareTo(MIN_TIMEOUT) > 0 ? gracePeriod : MIN_TIMEOUT;
     }
 
@@ -37,6 +42,7 @@ public final class BackgroundShutdown implements SmartLifecycle, ApplicationList
     public void onApplicationEvent(ContextClosedEvent event) {
         RunSupervisor runs = background.supervisor();
         if (runs != null && context.equals(event.getApplicationContext())) {
+            beganNanos = time.nanoTime();
             runs.beginShutdown();
         }
     }
@@ -64,8 +70,12 @@ public final class BackgroundShutdown implements SmartLifecycle, ApplicationList
                 "The shutdown goes on although {} did not react to an interrupt within {}. The work is repeated (cure: let it check for the interrupt, or increase inlay.shutdown-grace)",
                 runs.names(),
                 Durations.format(timeout)));
-        runs.stopAll()
-                .timeout(timeout, giveUp, TimeSource.system().scheduler())
+        // The last host of actors does not wait for its reminders when it stops serving.
+        Long began = beganNanos;
+        Duration rest = began == null ? gracePeriod : gracePeriod.minus(time.since(began));
+        runs.drain()
+                .take(rest.isNegative() ? Duration.ZERO : rest, time.scheduler())
+                .then(Mono.defer(runs::stopAll).timeout(timeout, giveUp, time.scheduler()))
                 .doFinally(signal -> callback.run())
                 .subscribe();
     }

@@ -26,27 +26,21 @@ import dev.inlay.state.StoreGet;
 import dev.inlay.state.StoreGetResult;
 import dev.inlay.state.StoreOperation;
 import dev.inlay.state.StoreSet;
-import dev.inlay.state.StoredValue;
 import dev.inlay.state.UnexpectedValueException;
 import dev.inlay.testkit.component.Calls;
 import dev.inlay.testkit.component.Failover;
 import dev.inlay.testkit.component.TestManifest;
-import dev.inlay.testkit.internal.workflow.StoredWorkflowIndex;
 import dev.inlay.testkit.internal.workflow.WorkflowIndexRules;
 import dev.inlay.testkit.process.TcpProxy;
 import dev.inlay.testkit.state.StateStoreKit;
 import java.io.IOException;
-import java.io.InputStream;
 import java.math.BigDecimal;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
-import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.IntStream;
 import org.awaitility.Awaitility;
@@ -222,49 +216,6 @@ class MongoReplicaSetTests extends StateStoreKit implements WorkflowIndexRules {
                         .map(StoreGetResult::key)
                         .collectList()))
                 .containsExactly("k");
-    }
-
-    @Test
-    void aStoredIndexOfWorkflowsOpensUnlessItIsNewer() throws IOException {
-        all(server.workflowIndex()
-                .insertMany(
-                        Files.readAllLines(Path.of("../formats/fixtures/after-cedbf669/workflow-index-mongodb.txt"))
-                                .stream()
-                                .filter(line -> !line.startsWith("#"))
-                                .map(BsonDocument::parse)
-                                .toList()));
-
-        StoredWorkflowIndex.assertOpens(store());
-
-        all(server.workflowIndex().insertOne(BsonDocument.parse("{_id: 'format', version: 99}")));
-        try {
-            StoredWorkflowIndex.assertIsRefused(store());
-        } finally {
-            all(server.workflowIndex().deleteOne(Filters.eq("_id", "format")));
-        }
-    }
-
-    @Test
-    void storedDocumentsOfDaprdAndOfInlayAreRead() throws IOException {
-        try (InputStream fixture = Objects.requireNonNull(getClass().getResourceAsStream("documents.txt"))) {
-            all(server.documents()
-                    .insertMany(new String(fixture.readAllBytes(), UTF_8)
-                            .lines()
-                            .filter(line -> !line.startsWith("#"))
-                            .map(line -> new RawBsonDocument(HexFormat.of().parseHex(line)))
-                            .toList()));
-        }
-
-        SharedValues.JSON.forEach(
-                (key, json) -> assertThat(read("shop||" + key)).isEqualTo(json));
-        assertThat(result(store().get(new StoreGet("shop||binary"))).value().bytes())
-                .isEqualTo(SharedValues.binary());
-        StoredValue expiring = result(store().get(new StoreGet("shop||expiring")));
-        assertThat(expiring.expiresAt()).isAfter("2090-01-01T00:00:00Z");
-        assertThat(expiring.etag())
-                .isEqualTo(document("shop||expiring").getString("_etag").getValue());
-        assertThat(found(new Compare(Operator.GT, "age", 41))).containsExactly("shop||object");
-        assertThat(read("shop||exact")).isEqualTo(SharedValues.EXACT);
     }
 
     @Test

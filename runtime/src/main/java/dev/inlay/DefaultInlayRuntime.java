@@ -297,7 +297,16 @@ final class DefaultInlayRuntime implements InlayRuntime {
     }
 
     private Mono<Void> endInboundInTime() {
-        return blocks.endInbound().timeout(options.gracePeriod(), Mono.empty(), time.scheduler());
+        return blocks.endInbound()
+                .timeout(options.gracePeriod(), Mono.empty(), time.scheduler())
+                .then(Mono.defer(this::abortInboundInTime));
+    }
+
+    /** While the components still work, so that a method can clean up. Its thread follows no virtual time. */
+    private Mono<Void> abortInboundInTime() {
+        return blocks.abortInbound()
+                .timeout(
+                        options.gracePeriod(), Mono.empty(), time.uncontrolled().scheduler());
     }
 
     @Override

@@ -4,6 +4,7 @@ import static dev.inlay.actor.Deactivations.forAll;
 
 import dev.inlay.error.ActorError;
 import dev.inlay.error.InlayException;
+import dev.inlay.internal.actor.InternalActorTypes;
 import dev.inlay.resiliency.Policy;
 import dev.inlay.telemetry.ActorListener;
 import dev.inlay.time.TimeSource;
@@ -305,6 +306,27 @@ final class ActiveActors {
             Mono<Void> moved = deactivateMoved(all, actor -> false);
             all.forEach(actor -> actor.cancelCalls(new CancelledException()));
             return moved;
+        });
+    }
+
+    /**
+     * Cancels the calls of the application's actors in this process. Completes when they are deactivated. Never fails.
+     *
+     * @param before is run first, if there is such an actor
+     */
+    Mono<Void> cancelInProcess(Runnable before) {
+        return Mono.defer(() -> {
+            List<ActiveActor> own = all().stream()
+                    .filter(actor -> actor.host().isInProcess()
+                            && !InternalActorTypes.contains(actor.key().type()))
+                    .toList();
+            if (own.isEmpty()) {
+                return Mono.empty();
+            }
+            before.run();
+            Mono<Void> ended = deactivate(own);
+            own.forEach(actor -> actor.cancelCalls(new CancelledException()));
+            return ended;
         });
     }
 

@@ -165,6 +165,14 @@ public final class ActorBlock implements BuildingBlock<NoSettings> {
             return isHandedOver ? Mono.empty() : active.callsEnded().then(Mono.defer(this::withdraw));
         }
 
+        /** Also waits for the methods whose calls were cancelled earlier, at their drain timeout. */
+        @Override
+        public Mono<Void> abortInbound() {
+            // Or a call that waits would activate its actor again. Placement may be what has used up the time.
+            return active.cancelInProcess(() -> hosting.stop().onErrorComplete().subscribe())
+                    .then(hosting.methodsEnded());
+        }
+
         /** Placement may be waiting for a slow instance. That must not use up the time for deactivations and components. */
         private Mono<Void> withdraw() {
             return hosting.stop()

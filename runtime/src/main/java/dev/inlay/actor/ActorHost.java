@@ -35,6 +35,11 @@ public interface ActorHost {
     /** Deactivates an actor after its last call. */
     Mono<Void> deactivate(ActorKey actor);
 
+    /** Completes when the methods have returned whose calls were cancelled. A deactivation need not wait for them. Never fails. */
+    default Mono<Void> methodsEnded() {
+        return Mono.empty();
+    }
+
     /** Whether calls of this method can run side by side with each other. */
     default boolean isReadOnly(String actorType, String method) {
         return false;

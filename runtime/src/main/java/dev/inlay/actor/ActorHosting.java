@@ -117,6 +117,11 @@ final class ActorHosting implements ActorRegistry {
         return available;
     }
 
+    /** See {@link ActorHost#methodsEnded}. */
+    Mono<Void> methodsEnded() {
+        return Deactivations.forAll(types.values(), type -> type.host().methodsEnded());
+    }
+
     /** Whether the application has been asked for its actor types. */
     synchronized boolean isStarted() {
         return isStarted;

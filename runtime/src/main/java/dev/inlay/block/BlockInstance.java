@@ -57,6 +57,11 @@ public interface BlockInstance<S> {
         return stopInbound();
     }
 
+    /** Stops the calls that have outlasted the time for {@link #endInbound()}, and completes when their code has ended. */
+    default Mono<Void> abortInbound() {
+        return Mono.empty();
+    }
+
     /** Drops what this block holds in memory for the application, between two tests. No call is in progress. */
     default Mono<Void> reset() {
         return Mono.empty();

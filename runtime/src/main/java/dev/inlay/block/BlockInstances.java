@@ -102,6 +102,12 @@ public final class BlockInstances implements BlockClients {
         return inbound.end();
     }
 
+    /** See {@link BlockInstance#abortInbound()}. */
+    public Mono<Void> abortInbound() {
+        return Mono.when(
+                entries.stream().map(entry -> entry.instance().abortInbound()).toList());
+    }
+
     /** See {@link BlockInstance#reset()}. */
     public Mono<Void> reset() {
         return Flux.fromIterable(entries)

@@ -58,6 +58,9 @@ public final class ActorBeans implements ActorHost {
     private final Activation.Environment environment;
     private final Map<ActorKey, ActiveObject> objects = new ConcurrentHashMap<>();
 
+    /** The ends of the objects that were replaced, and may still run a method. */
+    private final Map<ActiveObject, Mono<Void>> lost = new ConcurrentHashMap<>();
+
     /**
      * @param types the classes, each for another actor type
      * @param client for state, reminders and timers
@@ -278,6 +281,11 @@ public final class ActorBeans implements ActorHost {
         });
     }
 
+    @Override
+    public Mono<Void> methodsEnded() {
+        return Mono.defer(() -> Mono.when(List.copyOf(lost.values())));
+    }
+
     /** The object of an actor, which exists or is being created. */
     private final class ActiveObject {
 
@@ -318,7 +326,11 @@ public final class ActorBeans implements ActorHost {
         private void removeLost() {
             if (objects.remove(actor, this)) {
                 // Not in the context of the caller whose call has failed.
-                Handoff.leaveThread(DetachedScheduler.INSTANCE).then(end()).subscribe();
+                Mono<Void> ended = Handoff.leaveThread(DetachedScheduler.INSTANCE)
+                        .then(end())
+                        .cache();
+                lost.put(this, ended);
+                ended.doFinally(signal -> lost.remove(this)).subscribe();
             }
         }
 

@@ -1,0 +1,114 @@
+package com.example.runs.rules;
+
+import dev.inlay.job.Durable;
+import dev.inlay.job.Job;
+import java.util.concurrent.CompletableFuture;
+import org.springframework.scheduling.annotation.Async;
+import org.springframework.scheduling.annotation.Scheduled;
+import org.springframework.transaction.annotation.Isolation;
+import org.springframework.transaction.annotation.Transactional;
+import org.springframework.transaction.support.TransactionSynchronization;
+import org.springframework.transaction.support.TransactionSynchronizationManager;
+
+/** Job methods that run a {@link Script}. */
+public class Chores {
+
+    @Durable(attempts = 2, backoff = "10ms")
+    public void plain(String id) throws Exception {
+        Script.run(id);
+    }
+
+    @Durable(attempts = 1)
+    public void once(String id) throws Exception {
+        Script.run(id);
+    }
+
+    @Durable(attempts = 2, backoff = "10ms")
+    @Transactional
+    public void transactional(String id) throws Exception {
+        Script.run(id);
+    }
+
+    @Durable(attempts = 2, backoff = "10ms")
+    @Transactional(rollbackFor = Exception.class)
+    public void rollingBack(String id) throws Exception {
+        Script.run(id);
+    }
+
+    @Durable(attempts = 2, backoff = "10ms")
+    @Transactional(isolation = Isolation.SERIALIZABLE)
+    public void serializable(String id) throws Exception {
+        Script.run(id);
+    }
+
+    @Durable(attempts = 2, backoff = "10ms")
+    @Transactional(isolation = Isolation.REPEATABLE_READ)
+    public void repeatableRead(String id) throws Exception {
+        Script.run(id);
+    }
+
+    @Durable(attempts = 2, backoff = "10ms")
+    @Transactional(readOnly = true)
+    public void readOnly(String id) throws Exception {
+        Script.run(id);
+    }
+
+    @Durable(attempts = 2, backoff = "10ms")
+    @Transactional
+    public void forEachTenant(String id) throws Exception {
+        Script.run(id);
+    }
+
+    @Durable(attempts = 2, backoff = "10ms")
+    @Transactional
+    public void audited(String id) throws Exception {
+        Script.run(id);
+    }
+
+    @Durable(attempts = 2, backoff = "10ms")
+    @Async
+    @Transactional
+    public void async(String id) throws Exception {
+        Script.run(id);
+    }
+
+    @Job(value = "named-*", attempts = 2, backoff = "10ms")
+    @Transactional
+    public void named(String id) throws Exception {
+        Script.run(id);
+    }
+
+    @Durable(attempts = 2, backoff = "10ms")
+    @Transactional
+    public CompletableFuture<Void> completeFuture(String id) throws Exception {
+        Script.run(id);
+        return CompletableFuture.completedFuture(null);
+    }
+
+    @Durable(attempts = 2, backoff = "10ms")
+    @Transactional
+    public CompletableFuture<Void> openFuture(String id) throws Exception {
+        Script.run(id);
+        CompletableFuture<Void> rest = new CompletableFuture<>();
+        TransactionSynchronizationManager.registerSynchronization(new TransactionSynchronization() {
+            @Override
+            public void afterCommit() {
+                rest.complete(null);
+            }
+        });
+        return rest;
+    }
+
+    @Durable(attempts = 2, backoff = "10ms")
+    @Scheduled(cron = "${in-half-a-year}")
+    @Transactional
+    public void invoices() throws Exception {
+        Script.run("invoices");
+    }
+
+    @Durable
+    @Scheduled(cron = "${in-half-a-year}")
+    public void digest() throws Exception {
+        Script.run("digest");
+    }
+}

@@ -1,0 +1,221 @@
+package com.example.runs.rules;
+
+import static com.example.runs.Instance.eventually;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.example.runs.Access;
+import com.example.runs.Instance;
+import com.example.runs.Postgres;
+import com.zaxxer.hikari.HikariDataSource;
+import dev.inlay.job.JobOptions;
+import dev.inlay.job.JobRun;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.function.Consumer;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
+import org.junit.jupiter.api.io.TempDir;
+import org.springframework.boot.test.system.CapturedOutput;
+import org.springframework.boot.test.system.OutputCaptureExtension;
+import org.springframework.jdbc.core.JdbcTemplate;
+import org.springframework.jdbc.datasource.DriverManagerDataSource;
+
+/** Which methods complete their job in their own transaction. */
+@ExtendWith(OutputCaptureExtension.class)
+class ExactlyOnceTests {
+    private static HikariDataSource pool;
+    private static Instance app;
+
+    @BeforeAll
+    static void start(@TempDir Path home) {
+        pool = Instance.pool(Postgres.newDatabase(), 6);
+        app = Studio.start(Access.JDBC, pool, home);
+    }
+
+    @AfterAll
+    static void stop() {
+        app.close();
+        pool.close();
+    }
+
+    private static Script failingAfterCommit() {
+        return Script.of(Script.failingAfterCommit(app.notes()));
+    }
+
+    private static Script failingInRun(int failing, Exception failure) {
+        return Script.of((id, run) -> {
+            app.notes().add(id, run);
+            if (run == failing) {
+                throw failure;
+            }
+        });
+    }
+
+    @Test
+    void anExceptionAfterTheCommitIsLoggedAndNotRetried(CapturedOutput log) {
+        Script script = failingAfterCommit();
+        String task = script.enqueue(app, Chores::transactional);
+
+        eventually(() ->
+                assertThat(app.jobs().runs(task, 9)).extracting(JobRun::state).containsExactly(JobRun.State.SUCCEEDED));
+        assertThat(script.awaitEnd(app, task)).containsExactly(1);
+        assertThat(log).contains(task + "' has failed after its transaction had committed");
+    }
+
+    @Test
+    void anAsyncMethodCommitsOnce() {
+        assertThat(failingAfterCommit().complete(app, Chores::async)).containsExactly(1);
+    }
+
+    @Test
+    void aMethodWithACompleteFutureCommitsOnce() {
+        assertThat(failingAfterCommit().complete(app, Chores::completeFuture)).containsExactly(1);
+    }
+
+    @Test
+    void anAspectWithoutAnOrderKeepsTheGuarantee() {
+        assertThat(failingAfterCommit().complete(app, Chores::audited)).containsExactly(1);
+    }
+
+    @Test
+    void aRepeatableReadKeepsTheGuarantee() {
+        assertThat(failingAfterCommit().complete(app, Chores::repeatableRead)).containsExactly(1);
+    }
+
+    @Test
+    void aSerializableTransactionCommitsAtLeastOnce() {
+        assertThat(failingAfterCommit().complete(app, Chores::serializable)).containsExactly(1, 2);
+    }
+
+    @Test
+    void aMethodWithAnOpenFutureCommitsAtLeastOnce() {
+        assertThat(failingAfterCommit().complete(app, Chores::openFuture)).containsExactly(1, 2);
+    }
+
+    @Test
+    void aCheckedExceptionIsRetriedAlthoughSpringCommits() {
+        assertThat(failingInRun(1, new IOException("no space")).complete(app, Chores::transactional))
+                .containsExactly(1, 2);
+    }
+
+    @Test
+    void aCheckedExceptionCommitsNothingWithRollbackFor() {
+        assertThat(failingInRun(1, new IOException("no space")).complete(app, Chores::rollingBack))
+                .containsExactly(2);
+    }
+
+    @Test
+    void theFirstCallOfAnOrderedAspectDoesNotCompleteTheTask(CapturedOutput log) {
+        assertThat(failingInRun(2, new IllegalStateException("the second tenant is down"))
+                        .complete(app, Chores::forEachTenant))
+                .containsExactly(1, 3, 4);
+        assertThat(log)
+                .contains("Chores.forEachTenant can commit twice")
+                .doesNotContain("Chores.audited can commit twice");
+    }
+
+    @Test
+    void aNamedJobCommitsAtLeastOnce() {
+        Script script = failingAfterCommit();
+        app.jobs().schedule("named-1", JobOptions.after(Duration.ZERO), script.id());
+
+        assertThat(script.awaitEnd(app, "named-1")).containsExactly(1, 2);
+    }
+
+    @Test
+    void theTransactionOfAServiceDoesNotCompleteTheTask() {
+        Script.Body body = (id, run) -> {
+            app.notes().inNewTransaction(() -> app.notes().add(id, run));
+            if (run == 1) {
+                throw new IllegalStateException("the rest has failed");
+            }
+        };
+
+        assertThat(Script.of(body).complete(app, Chores::plain)).containsExactly(1, 2);
+        assertThat(Script.of(body).complete(app, Chores::transactional)).containsExactly(1, 2);
+    }
+
+    @Test
+    void aTransactionThatBeginsAfterACancellationCommits() {
+        assertThat(recordFailureAfter(task -> app.jobs().cancel(task))).containsExactly(1);
+    }
+
+    @Test
+    void aTransactionThatBeginsAfterATakeoverDoesNotCommit() {
+        assertThat(recordFailureAfter(task -> app.expel())).containsExactly(2);
+    }
+
+    private static List<Integer> recordFailureAfter(Consumer<String> stop) {
+        Script script = Script.of((id, run) -> {
+            try {
+                if (run == 1) {
+                    Script.awaitInterrupt();
+                }
+            } finally {
+                app.notes().inNewTransaction(() -> app.notes().add(id, run));
+            }
+        });
+        String task = script.enqueue(app, Chores::transactional);
+        eventually(() -> assertThat(script.runs()).hasValue(1));
+        stop.accept(task);
+        eventually(() -> assertThat(app.notes().runsOf(script.id())).isNotEmpty());
+        return script.awaitEnd(app, task);
+    }
+
+    @Test
+    void aTransactionOutsideOfTheDatabaseOfTheClusterCommitsAtLeastOnce(@TempDir Path home) {
+        assertAtLeastOnce(Instance.pool(Postgres.newDatabase(), 4), Postgres.newDatabase(), home);
+    }
+
+    @Test
+    void aUserWhoMayOnlyAddJobsCommitsAtLeastOnce(@TempDir Path home) {
+        String url = Postgres.newDatabase();
+        new JdbcTemplate(new DriverManagerDataSource(url))
+                .execute(
+                        "CREATE USER clerk; GRANT CREATE ON SCHEMA public TO clerk; ALTER DEFAULT PRIVILEGES GRANT SELECT, INSERT ON TABLES TO clerk");
+
+        assertAtLeastOnce(Instance.pool(url.replace("user=postgres", "user=clerk"), 4), url, home);
+    }
+
+    @Test
+    void aPoolThatIsSerializableCommitsAtLeastOnce(@TempDir Path home) {
+        String url = Postgres.newDatabase();
+        HikariDataSource strict = Instance.pool(url, 4);
+        strict.setTransactionIsolation("TRANSACTION_SERIALIZABLE");
+
+        assertAtLeastOnce(strict, url, home);
+    }
+
+    private static void assertAtLeastOnce(HikariDataSource own, String clusterUrl, Path home) {
+        String cluster = "inlay.cluster.metadata.connectionString=" + clusterUrl.substring("jdbc:".length());
+        try (own;
+                Instance other = Instance.start(Studio.class, Access.JDBC, own, home, "short=1s", cluster)) {
+            assertThat(Script.of(Script.failingAfterCommit(other.notes())).complete(other, Chores::transactional))
+                    .containsExactly(1, 2);
+        }
+    }
+
+    @Test
+    void aReadOnlyMethodSucceeds() {
+        Script script = Script.of((id, run) -> app.notes().query("SELECT 1"));
+        script.complete(app, Chores::readOnly);
+
+        assertThat(script.runs()).hasValue(1);
+    }
+
+    @Test
+    void aCommitThatFailsLeavesTheTask() {
+        JdbcTemplate jdbc = app.bean(JdbcTemplate.class);
+        jdbc.execute("CREATE TABLE seats (seat INT UNIQUE DEFERRABLE INITIALLY DEFERRED)");
+        Script script = Script.of((id, run) -> {
+            app.notes().add(id, run);
+            jdbc.update("INSERT INTO seats VALUES (1), (?)", run);
+        });
+
+        assertThat(script.complete(app, Chores::transactional)).containsExactly(2);
+    }
+}

@@ -1,0 +1,4 @@
+@NullUnmarked
+package com.example.runs.rules;
+
+import org.jspecify.annotations.NullUnmarked;

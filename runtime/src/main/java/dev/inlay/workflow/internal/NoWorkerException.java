@@ -4,11 +4,11 @@ import dev.inlay.workflow.internal.core.StuckException;
 import dev.inlay.workflow.internal.core.StuckReason;
 
 /** This instance has no worker that could run the code. */
-public final class NoWorkerException extends StuckException {
+final class NoWorkerException extends StuckException {
 
     private static final long serialVersionUID = 1;
 
-    public NoWorkerException() {
+    NoWorkerException() {
         super(StuckReason.NO_WORKER, "no workflow worker is connected to this instance (cure: start one)");
     }
 }

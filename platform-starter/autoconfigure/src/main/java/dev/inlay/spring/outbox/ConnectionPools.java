@@ -52,9 +52,9 @@ final class ConnectionPools {
         return inner == null || inner == source ? List.of(source) : behind(inner);
     }
 
-    /** That of the default pool; 0 if it is not known. */
+    /** That of the largest pool, because the default one of a router may serve no more than a list of tenants; 0 if it is not known. */
     static int sizeOf(Object source) {
-        return ownSize(behind(source).get(0));
+        return behind(source).stream().mapToInt(ConnectionPools::ownSize).max().orElse(0);
     }
 
     static int waitingThreads(Object source) {

@@ -109,7 +109,12 @@ final class TransactionAdmission implements ConnectionShares {
             largestShare = Math.max(largestShare, limit == null ? allButOne : limit);
         }
         return new ConnectionShare(
-                limit == null ? allButOne : limit, limit != null || ConnectionPools.isLazy(pool) ? 0 : size);
+                limit == null ? allButOne : limit,
+                limit != null
+                                || ConnectionPools.isLazy(pool)
+                                || ConnectionPools.behind(pool).size() > 1
+                        ? 0
+                        : size);
     }
 
     @Override

@@ -15,6 +15,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
+import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import reactor.core.publisher.Mono;
@@ -38,10 +39,10 @@ final class NameExclusion {
     private final Dispatcher dispatcher;
     private final LoopThread thread;
     private final Consumer<List<Delivery>> send;
-    private final Consumer<Delivery> defer;
+    private final BiConsumer<Delivery, Boolean> defer;
     private final Map<String, Delivery> holders = new HashMap<>();
 
-    /** The next delivery of a name that runs here begins without a delay. */
+    /** The next delivery of a name that runs here waits for its end, instead of polling the store. */
     private final Map<String, Delivery> successors = new HashMap<>();
 
     private Map<String, Delivery> unconfirmed = new LinkedHashMap<>();
@@ -54,13 +55,13 @@ final class NameExclusion {
     /** The document. */
     record Running(List<String> names) {}
 
-    /** @param defer gets a delivery that must wait in the store */
+    /** @param defer gets a delivery that goes back to the store, and whether its name is still taken */
     NameExclusion(
             JobStore store,
             Dispatcher dispatcher,
             LoopThread thread,
             Consumer<List<Delivery>> send,
-            Consumer<Delivery> defer) {
+            BiConsumer<Delivery, Boolean> defer) {
         this.store = store;
         this.dispatcher = dispatcher;
         this.thread = thread;
@@ -88,20 +89,16 @@ final class NameExclusion {
         String name = nameOf(delivery);
         Delivery holder = holders.get(name);
         if (holder == null || !dispatcher.isRunning(holder)) {
-            hold(name, delivery);
+            holders.put(name, delivery);
+            unconfirmed.put(name, delivery);
+            update();
             return false;
         }
         Delivery displaced = successors.put(name, delivery);
         if (displaced != null) {
-            thread.execute(() -> defer.accept(displaced));
+            thread.execute(() -> defer.accept(displaced, true));
         }
         return false;
-    }
-
-    private void hold(String name, Delivery delivery) {
-        holders.put(name, delivery);
-        unconfirmed.put(name, delivery);
-        update();
     }
 
     void ended(Delivery delivery) {
@@ -148,7 +145,8 @@ final class NameExclusion {
         successors.values().removeIf(successor -> !dispatcher.isRunning(successor));
         for (String name : List.copyOf(successors.keySet())) {
             if (!holders.containsKey(name)) {
-                hold(name, Objects.requireNonNull(successors.remove(name)));
+                // It is claimed anew, because its job may have been paused meanwhile.
+                defer.accept(Objects.requireNonNull(successors.remove(name)), false);
             }
         }
         Map<String, Delivery> batch = unconfirmed;
@@ -168,7 +166,7 @@ final class NameExclusion {
         List<Delivery> free = new ArrayList<>();
         batch.forEach((name, delivery) -> {
             if (taken.contains(name)) {
-                defer.accept(delivery);
+                defer.accept(delivery, true);
             } else {
                 free.add(delivery);
             }

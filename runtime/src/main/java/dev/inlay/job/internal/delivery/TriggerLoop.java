@@ -307,9 +307,13 @@ public final class TriggerLoop {
         methods.refill(unsent.trigger().target());
     }
 
-    private void deferOverlap(Delivery unsent) {
+    private void deferOverlap(Delivery unsent, boolean isNameTaken) {
         if (dispatcher.isRunning(unsent)) {
-            results.defer(unsent.trigger(), time.now().plus(Jitter.shorten(OVERLAP_DELAY, 0.8)));
+            results.defer(
+                    unsent.trigger(),
+                    isNameTaken
+                            ? time.now().plus(Jitter.shorten(OVERLAP_DELAY, 0.8))
+                            : unsent.trigger().progress().due());
             drop(unsent);
         }
     }

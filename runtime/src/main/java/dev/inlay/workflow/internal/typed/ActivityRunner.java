@@ -23,7 +23,6 @@ import dev.inlay.time.internal.InterruptibleCall;
 import dev.inlay.workflow.InvalidWorkflowException;
 import dev.inlay.workflow.WorkflowFailure;
 import dev.inlay.workflow.internal.Activity;
-import dev.inlay.workflow.internal.NoWorkerException;
 import dev.inlay.workflow.internal.WorkflowBlock;
 import java.lang.reflect.Method;
 import java.time.Duration;
@@ -135,22 +134,21 @@ final class ActivityRunner {
                                 : ActivityResponse.newBuilder().setResult(StringValue.of(json)))
                         .build())
                 // What fails because the application has stopped is no attempt, and is left to another instance.
-                .onErrorMap(RunAbortedException.class, aborted -> left(attempt, name, aborted))
+                .doOnError(RunAbortedException.class, aborted -> logAborted(attempt, name, aborted))
                 .onErrorResume(
-                        error -> !isClosed && !(error instanceof NoWorkerException),
+                        error -> !isClosed && !(error instanceof RunAbortedException),
                         error -> Mono.just(failed(target, attempt, Failures.unwrap(error))))
                 .contextWrite(outer ->
                         CallerContext.withMdc(outer, Map.of("workflowId", activity.instanceId(), "activity", name)));
         return time.track(() -> "the activity '" + name + "'", response);
     }
 
-    private static NoWorkerException left(Attempt attempt, String name, RunAbortedException aborted) {
+    private static void logAborted(Attempt attempt, String name, RunAbortedException aborted) {
         LOG.info(
                 "The activity '{}' of the workflow '{}' will be repeated, because {}",
                 name,
                 attempt.workflowId(),
                 aborted.getMessage());
-        return new NoWorkerException();
     }
 
     void close() {

@@ -497,4 +497,22 @@ public abstract class JobMethodContract extends SchedulerContract {
         until(() -> started.size() == 5);
         awaitEnd("mail-1");
     }
+
+    @Test
+    void aJobThatIsPausedWhileItWaitsForItsEarlierRunDoesNotStart() {
+        startWith(PLAIN, job -> released.asMono());
+        jobs.schedule("mail-1", NOW);
+        until(() -> started.size() == 1);
+        jobs.schedule("mail-1", NOW);
+        runAnother();
+
+        jobs.pause("mail");
+        released.tryEmitEmpty();
+        until(() -> mail().running() == 0);
+        runAnother();
+        assertThat(started).hasSize(1);
+
+        jobs.resume("mail");
+        until(() -> started.size() == 2);
+    }
 }

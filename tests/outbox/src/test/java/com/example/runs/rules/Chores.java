@@ -2,6 +2,7 @@ package com.example.runs.rules;
 
 import dev.inlay.job.Durable;
 import dev.inlay.job.Job;
+import io.github.resilience4j.retry.annotation.Retry;
 import java.util.concurrent.CompletableFuture;
 import org.springframework.scheduling.annotation.Async;
 import org.springframework.scheduling.annotation.Scheduled;
@@ -110,5 +111,25 @@ public class Chores {
     @Scheduled(cron = "${in-half-a-year}")
     public void digest() throws Exception {
         Script.run("digest");
+    }
+
+    @Durable(attempts = 2, backoff = "10ms")
+    @Transactional(timeout = 60)
+    public void withDeadline(String id) throws Exception {
+        Script.run(id);
+    }
+
+    @Durable(attempts = 2, backoff = "10ms")
+    @Retry(name = "chores")
+    @Transactional
+    public void retriedByAdvice(String id) throws Exception {
+        Script.run(id);
+    }
+
+    @Durable
+    @Scheduled(cron = "${in-half-a-year}")
+    @Transactional(isolation = Isolation.REPEATABLE_READ)
+    public void balance() throws Exception {
+        Script.run("balance");
     }
 }

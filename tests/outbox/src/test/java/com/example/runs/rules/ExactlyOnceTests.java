@@ -2,11 +2,13 @@ package com.example.runs.rules;
 
 import static com.example.runs.Instance.eventually;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.example.runs.Access;
 import com.example.runs.Instance;
 import com.example.runs.Postgres;
 import com.zaxxer.hikari.HikariDataSource;
+import dev.inlay.job.JobClient;
 import dev.inlay.job.JobOptions;
 import dev.inlay.job.JobRun;
 import java.io.IOException;
@@ -14,6 +16,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.function.Consumer;
+import javax.sql.DataSource;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
@@ -21,8 +24,11 @@ import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 import org.springframework.boot.test.system.CapturedOutput;
 import org.springframework.boot.test.system.OutputCaptureExtension;
+import org.springframework.dao.DataAccessException;
 import org.springframework.jdbc.core.JdbcTemplate;
+import org.springframework.jdbc.datasource.ConnectionHolder;
 import org.springframework.jdbc.datasource.DriverManagerDataSource;
+import org.springframework.transaction.support.TransactionSynchronizationManager;
 
 /** Which methods complete their job in their own transaction. */
 @ExtendWith(OutputCaptureExtension.class)
@@ -217,5 +223,52 @@ class ExactlyOnceTests {
         });
 
         assertThat(script.complete(app, Chores::transactional)).containsExactly(2);
+    }
+
+    @Test
+    void aMethodThatReturnsAfterTheDeadlineOfItsTransactionCommitsOnce() {
+        Script script = Script.of((id, run) -> {
+            app.notes().add(id, run);
+            ((ConnectionHolder) TransactionSynchronizationManager.getResource(app.bean(DataSource.class)))
+                    .setTimeoutInMillis(-1);
+        });
+
+        assertThat(script.complete(app, Chores::withDeadline)).containsExactly(1);
+    }
+
+    @Test
+    void adviceThatRetriesAfterTheCommitDoesNotCommitAgain() {
+        Script script = failingAfterCommit();
+        String task = script.enqueue(app, Chores::retriedByAdvice);
+
+        eventually(() ->
+                assertThat(app.jobs().runs(task, 9)).extracting(JobRun::state).containsExactly(JobRun.State.SUCCEEDED));
+        assertThat(script.runs()).hasValueGreaterThan(1);
+        assertThat(app.notes().runsOf(script.id())).containsExactly(1);
+    }
+
+    @Test
+    void aMethodThatCatchesAnErrorOfItsStatementSucceeds() {
+        Script script = Script.of((id, run) ->
+                assertThatThrownBy(() -> app.notes().query("SELECT 1 / 0")).isInstanceOf(DataAccessException.class));
+
+        script.complete(app, Chores::transactional);
+
+        assertThat(script.runs()).hasValue(1);
+    }
+
+    @Test
+    void aRepeatableReadWhoseScheduleWasReplacedStillCommits() {
+        Script.named("balance", (id, run) -> {
+            app.notes().add(id, run);
+            app.bean(JobClient.class)
+                    .immediately()
+                    .blocking()
+                    .schedule("Chores.balance", JobOptions.every(Duration.ofDays(1)));
+        });
+
+        eventually(() -> assertThat(app.jobs().runNow("Chores.balance")).isTrue());
+
+        eventually(() -> assertThat(app.notes().runsOf("balance")).containsExactly(1));
     }
 }

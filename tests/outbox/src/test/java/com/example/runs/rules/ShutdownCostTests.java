@@ -7,12 +7,18 @@ import com.example.runs.Access;
 import com.example.runs.Instance;
 import com.example.runs.Postgres;
 import com.zaxxer.hikari.HikariDataSource;
+import dev.inlay.actor.ActorClient;
+import dev.inlay.actor.ActorKey;
 import dev.inlay.job.JobRun;
 import dev.inlay.job.TaskOptions;
+import dev.inlay.spring.internal.call.BackgroundShutdown;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.atomic.AtomicBoolean;
+import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -49,6 +55,27 @@ class ShutdownCostTests {
         }
 
         assertSucceedsInRun(work, 2);
+    }
+
+    @Test
+    void aReminderOfTheLastInstanceGetsTheGracePeriod() {
+        AtomicBoolean hasEnded = new AtomicBoolean();
+        try (Instance app = Studio.start(Access.JDBC, pool, home, "20s")) {
+            BackgroundShutdown shutdown = app.bean(BackgroundShutdown.class);
+            Script script = Script.of((id, run) -> {
+                Awaitility.await()
+                        .pollInSameThread()
+                        .atMost(Duration.ofMinutes(1))
+                        .during(Duration.ofMillis(500))
+                        .until(() -> !shutdown.isRunning());
+                hasEnded.set(true);
+            });
+            app.bean(ActorClient.class)
+                    .blocking()
+                    .invoke(new ActorKey("Alarm", script.id()), "set", null, String.class);
+            eventually(() -> assertThat(script.runs()).hasValue(1));
+        }
+        assertThat(hasEnded).isTrue();
     }
 
     @Test

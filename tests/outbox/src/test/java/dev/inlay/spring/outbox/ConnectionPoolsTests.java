@@ -106,10 +106,10 @@ class ConnectionPoolsTests {
 
     @ParameterizedTest
     @EnumSource
-    void theSizeIsThatOfTheDefaultPoolBehindWrappersAndRouters(Library library) {
+    void theSizeIsThatOfTheLargestPoolBehindWrappersAndRouters(Library library) {
         try (Pool pool = pool(library, 3);
-                Pool other = pool(library, 7)) {
-            DataSource router = router(wrapped(pool.source, true), other.source);
+                Pool other = pool(library, 2)) {
+            DataSource router = router(other.source, wrapped(pool.source, true));
 
             assertThat(List.of(
                             pool.source,

@@ -2,7 +2,7 @@ package dev.inlay.internal.call;
 
 /**
  * How many calls of a method may run. Nobody knows beforehand whether they need connections, so the window begins with what the pool can
- * serve, grows while it is full, and shrinks by the threads that wait. Pure; only {@link #size} is thread-safe.
+ * serve, grows while it is full and the pool has room, and shrinks by what is missing. Pure; only {@link #size} is thread-safe.
  */
 final class ConcurrencyWindow {
 
@@ -26,14 +26,15 @@ final class ConcurrencyWindow {
     /**
      * Ends a period, and returns whether the size has changed.
      *
+     * @param room how many more calls the pool can serve; negative if there are too many
      * @param min so many calls go on, however busy the pool is
      */
-    boolean adjust(int running, int waitingThreads, int min) {
+    boolean adjust(int running, int room, int min) {
         int before = size;
-        if (waitingThreads > 0 && running > min) {
-            size = Math.min(before, Math.max(min, running - waitingThreads));
-        } else if ((waitingThreads == 0 || before < min) && (wasFull || running >= before)) {
-            size = (int) Math.min(max, (long) before + Math.max(1, before / 4));
+        if (room < 0 && running > min) {
+            size = Math.min(before, Math.max(min, running + room));
+        } else if ((room > 0 || before < min) && (wasFull || running >= before)) {
+            size = (int) Math.min(max, (long) before + Math.max(1, Math.min(room, before / 4)));
         }
         wasFull = false;
         return size != before;

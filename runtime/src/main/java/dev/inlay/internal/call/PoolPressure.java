@@ -9,7 +9,7 @@ import java.util.Map;
 import reactor.core.publisher.Mono;
 
 /**
- * Holds background work back while threads wait for a connection pool, because counting transactions misses queries outside of them, and
+ * Holds background work back while a connection pool is busy, because counting transactions misses queries outside of them, and
  * the requests. It reads the pools only while there is such work. Its state is guarded by the {@link WorkAdmission}.
  */
 final class PoolPressure {
@@ -18,13 +18,13 @@ final class PoolPressure {
 
     private final WorkAdmission admission;
     private final int connections;
-    private final Mono<Integer> nextReading;
+    private final Mono<PoolLoad> nextReading;
     private final Map<MethodCalls, ConcurrencyWindow> active = new HashMap<>();
 
-    PoolPressure(WorkAdmission admission, int connections, Mono<Integer> waitingThreads, TimeSource time) {
+    PoolPressure(WorkAdmission admission, int connections, Mono<PoolLoad> load, TimeSource time) {
         this.admission = admission;
         this.connections = connections;
-        this.nextReading = Mono.delay(PERIOD, time.detachedScheduler()).then(waitingThreads.onErrorReturn(0));
+        this.nextReading = Mono.delay(PERIOD, time.detachedScheduler()).then(load.onErrorReturn(PoolLoad.UNKNOWN));
     }
 
     ConcurrencyWindow newWindow(MethodLimits method) {
@@ -41,13 +41,15 @@ final class PoolPressure {
         }
     }
 
-    private void adjust(int waitingThreads) {
+    private void adjust(PoolLoad load) {
         List<MethodCalls> changed = new ArrayList<>();
         admission.change(() -> {
             // Requests alone can keep a pool busy, and must not starve the work that they create.
             int min = Math.max(1, connections / 2 / active.size());
+            int uncounted = load.active()
+                    - active.keySet().stream().mapToInt(method -> method.held).sum();
             active.forEach((method, window) -> {
-                if (window.adjust(method.running, waitingThreads + method.blocked(), min)) {
+                if (window.adjust(method.running, roomFor(method, load, uncounted), min)) {
                     changed.add(method);
                 }
             });
@@ -57,5 +59,16 @@ final class PoolPressure {
             }
         });
         changed.forEach(method -> method.onLimitChange.run());
+    }
+
+    /** @param uncounted the connections in use that belong to no transaction of background work. The method may have all of them */
+    private static int roomFor(MethodCalls method, PoolLoad load, int uncounted) {
+        int waiting = load.waitingThreads() + method.blocked();
+        if (uncounted <= 0) {
+            return waiting > 0 ? -waiting : Integer.MAX_VALUE;
+        }
+        return waiting > 0 || load.spare() < 0
+                ? Math.min(-waiting, load.spare())
+                : load.spare() * Math.max(1, method.running / uncounted);
     }
 }

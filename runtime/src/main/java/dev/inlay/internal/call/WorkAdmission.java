@@ -48,10 +48,10 @@ public final class WorkAdmission {
      * Lets the methods that are added from now on follow the load of the connection pools.
      *
      * @param connections how many background work may use
-     * @param waitingThreads reads how many threads wait for a connection
+     * @param load reads that of the busiest pool
      */
-    public synchronized void followPools(int connections, Mono<Integer> waitingThreads) {
-        pools = new PoolPressure(this, connections, waitingThreads, time);
+    public synchronized void followPools(int connections, Mono<PoolLoad> load) {
+        pools = new PoolPressure(this, connections, load, time);
     }
 
     synchronized MethodCalls add(MethodLimits limits) {

@@ -8,6 +8,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
@@ -157,7 +158,7 @@ class WorkAdmissionTests {
     @Test
     void calls_begin_with_the_size_of_the_pool_and_are_held_back_while_threads_wait_for_it() {
         AtomicInteger waiting = new AtomicInteger();
-        admission.followPools(4, Mono.fromSupplier(waiting::get));
+        admission.followPools(4, Mono.fromSupplier(() -> new PoolLoad(5, waiting.get() > 0 ? 5 : 0, waiting.get())));
         MethodCalls methodCalls = method(null, true);
         List<AdmittedCall> calls =
                 Stream.generate(() -> call(methodCalls, 0)).limit(30).toList();
@@ -175,5 +176,19 @@ class WorkAdmissionTests {
         waiting.set(0);
         clock.advanceTimeBy(Duration.ofSeconds(2));
         assertThat(methodCalls.running).isEqualTo(10);
+    }
+
+    @Test
+    void calls_that_query_outside_of_a_transaction_leave_the_last_connection_to_requests() {
+        AtomicReference<MethodCalls> reports = new AtomicReference<>();
+        admission.followPools(4, Mono.fromSupplier(() -> new PoolLoad(8, reports.get().running, 0)));
+        reports.set(method(null, true));
+        for (int i = 0; i < 30; i++) {
+            call(reports.get(), 0);
+        }
+
+        clock.advanceTimeBy(Duration.ofMinutes(1));
+
+        assertThat(reports.get().running).isEqualTo(7);
     }
 }

@@ -12,6 +12,7 @@ import io.micrometer.observation.ObservationRegistry;
 import io.micrometer.observation.contextpropagation.ObservationThreadLocalAccessor;
 import java.util.Objects;
 import java.util.concurrent.Semaphore;
+import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicReference;
 import org.jspecify.annotations.Nullable;
 import org.springframework.scheduling.SchedulingAwareRunnable;
@@ -69,7 +70,7 @@ final class ScheduledInvoker implements MethodInvoker {
                     .doOnSuccess(done -> context.setComplete(true))
                     .doOnError(failure -> isFailure(failure, run.get()), failure -> {
                         observation.error(FatalErrorException.unwrap(failure));
-                        passToErrorHandler(FatalErrorException.unwrap(failure));
+                        passToErrorHandler(forErrorHandler(failure, run.get()));
                     });
             return Mono.using(observation::start, started -> call, Observation::stop);
         });
@@ -88,6 +89,13 @@ final class ScheduledInvoker implements MethodInvoker {
     private static boolean isFailure(Throwable failure, @Nullable SupervisedRun run) {
         RunStop stop = run == null ? null : run.stopOrder();
         return !(failure instanceof RunAbortedException) && (stop == null || stop.cause() != StopCause.CANCELLATION);
+    }
+
+    /** The stack trace of a timeout does not show the method. */
+    private Throwable forErrorHandler(Throwable failure, @Nullable SupervisedRun run) {
+        return run != null && run.stopOrder() != null
+                ? new TimeoutException(job.method() + " was stopped, because " + failure.getMessage())
+                : FatalErrorException.unwrap(failure);
     }
 
     /** No scheduler exposes its error handler, but each passes it what a task throws. */

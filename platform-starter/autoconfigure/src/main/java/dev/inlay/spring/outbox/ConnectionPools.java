@@ -1,5 +1,6 @@
 package dev.inlay.spring.outbox;
 
+import dev.inlay.internal.call.PoolLoad;
 import dev.inlay.spring.internal.datasource.DataSourceWrappers;
 import java.lang.reflect.Method;
 import java.util.List;
@@ -30,6 +31,10 @@ final class ConnectionPools {
             "waitThreadCount",
             "statistics.pendingRequestsCount");
 
+    /** Where they say how many connections are in use. */
+    private static final List<String> ACTIVE =
+            List.of("hikariPoolMXBean.activeConnections", "numActive", "activeCount", "borrowedConnectionsCount");
+
     /** Hibernate's settings that choose a connection, a schema or a user for each tenant. */
     private static final List<String> MULTITENANCY = List.of(
             "hibernate.multi_tenant_connection_provider",
@@ -57,10 +62,15 @@ final class ConnectionPools {
         return behind(source).stream().mapToInt(ConnectionPools::ownSize).max().orElse(0);
     }
 
-    static int waitingThreads(Object source) {
+    /** That of the busiest pool. */
+    static PoolLoad loadOf(Object source) {
         return behind(source).stream()
-                .mapToInt(pool -> firstPositive(pool, WAITING))
-                .sum();
+                .map(pool -> {
+                    int size = ownSize(pool);
+                    return new PoolLoad(
+                            size, size == 0 ? 0 : firstPositive(pool, ACTIVE), firstPositive(pool, WAITING));
+                })
+                .reduce(PoolLoad.UNKNOWN, PoolLoad::busier);
     }
 
     private static int ownSize(Object pool) {

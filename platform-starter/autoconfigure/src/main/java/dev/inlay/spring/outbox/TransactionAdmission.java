@@ -2,6 +2,7 @@ package dev.inlay.spring.outbox;
 
 import dev.inlay.internal.call.AdmittedCall;
 import dev.inlay.internal.call.ConnectionShare;
+import dev.inlay.internal.call.PoolLoad;
 import dev.inlay.internal.call.WorkAdmission;
 import dev.inlay.spring.internal.call.ConnectionShares;
 import java.lang.reflect.Method;
@@ -124,8 +125,8 @@ final class TransactionAdmission implements ConnectionShares {
             admission.followPools(
                     largestShare,
                     Mono.fromCallable(() -> sources.stream()
-                                    .mapToInt(ConnectionPools::waitingThreads)
-                                    .sum())
+                                    .map(ConnectionPools::loadOf)
+                                    .reduce(PoolLoad.UNKNOWN, PoolLoad::busier))
                             .subscribeOn(Schedulers.boundedElastic()));
         }
     }

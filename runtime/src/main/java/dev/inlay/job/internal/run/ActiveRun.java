@@ -219,10 +219,12 @@ public final class ActiveRun implements JobContext {
         if (error instanceof RunAbortedException aborted) {
             state = JobRun.State.LOST;
             started = aborted.isShutdown() ? null : started;
-            // Dapr's scheduler would count any result as an attempt. It repeats the job when the stream has ended.
-            return attempt == null && aborted.isShutdown()
-                    ? Mono.never()
-                    : Mono.error(new UndeliveredException(aborted));
+            if (attempt == null && aborted.isShutdown()) {
+                // Dapr's scheduler would count any result as an attempt. It repeats the job when the stream has ended.
+                return Mono.never();
+            }
+            // After a failure of its own, the job gets a delay, because this instance may still be claiming.
+            return Mono.error(wasCutOff() ? new OutcomeException(Outcome.RETURNED) : new UndeliveredException(aborted));
         } else if (error instanceof UndeliveredException) {
             started = null;
         } else {

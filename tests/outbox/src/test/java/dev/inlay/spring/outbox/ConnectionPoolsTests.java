@@ -8,6 +8,7 @@ import static org.assertj.core.api.Assertions.catchThrowable;
 import com.alibaba.druid.pool.DruidDataSource;
 import com.example.runs.Instance;
 import com.zaxxer.hikari.HikariDataSource;
+import dev.inlay.internal.call.PoolLoad;
 import io.r2dbc.pool.ConnectionPool;
 import io.r2dbc.pool.ConnectionPoolConfiguration;
 import io.r2dbc.spi.ConnectionFactories;
@@ -132,16 +133,15 @@ class ConnectionPoolsTests {
                     wrapped(pool.source, true),
                     router(pool.source, idle.source),
                     router(idle.source, pool.source));
-            assertThat(views).map(ConnectionPools::waitingThreads).containsOnly(0);
+            assertThat(views).map(ConnectionPools::loadOf).containsOnly(PoolLoad.UNKNOWN);
             CompletableFuture<Void> waiter;
             try (Connection only = pool.source.getConnection()) {
                 assertThat(only.isClosed()).isFalse();
                 waiter = CompletableFuture.runAsync(() -> new JdbcTemplate(pool.source).execute("SELECT 1"));
-                eventually(() ->
-                        assertThat(views).map(ConnectionPools::waitingThreads).containsOnly(1));
+                eventually(() -> assertThat(views).map(ConnectionPools::loadOf).containsOnly(new PoolLoad(1, 1, 1)));
             }
             assertThat(waiter).succeedsWithin(LIMIT);
-            assertThat(views).map(ConnectionPools::waitingThreads).containsOnly(0);
+            assertThat(views).map(ConnectionPools::loadOf).containsOnly(PoolLoad.UNKNOWN);
         }
     }
 

@@ -13,7 +13,6 @@ import dev.inlay.job.BlockingJobClient;
 import dev.inlay.job.JobClient;
 import dev.inlay.job.JobOptions;
 import dev.inlay.job.ScheduledJob;
-import dev.inlay.job.internal.run.DataTypes;
 import dev.inlay.job.internal.run.JobRegistry;
 import dev.inlay.scheduler.JobTarget;
 import dev.inlay.spring.autoconfigure.InlayAutoConfiguration;
@@ -489,7 +488,7 @@ class JobDefaultsTests {
                             caller -> Map.of("thread", Thread.currentThread().getName()));
             commit(() -> jobs(context).schedule("committed", LATER));
             jobs(context).schedule("replacing", LATER);
-            jobs(context).scheduleIfAbsent("absent", LATER);
+            jobs(context).scheduleIfAbsent("absent", LATER, null);
 
             awaitJobs(context, "committed", "replacing", "absent");
             assertThat(runtime.client(LazyWorkflows.class)
@@ -498,8 +497,9 @@ class JobDefaultsTests {
                             .list(JobTarget.APPLICATION)
                             .collectList()
                             .block(LIMIT))
-                    .extracting(job -> DataTypes.contextOf(job.data().type()).get("thread"))
-                    .containsOnly(Thread.currentThread().getName());
+                    .extracting(job -> job.data().type())
+                    .allMatch(
+                            type -> type.contains("\"" + Thread.currentThread().getName() + "\""));
         });
     }
 }

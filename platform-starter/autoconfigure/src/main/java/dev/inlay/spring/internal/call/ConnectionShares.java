@@ -11,6 +11,6 @@ public interface ConnectionShares {
     /** Null unless the method itself begins a transaction in a pool that is limited. */
     @Nullable ConnectionShare of(Class<?> beanClass, Method method);
 
-    /** Lets the admission see when threads wait for one of the pools. */
+    /** Lets the admission see how busy the pools are. */
     void reportLoadTo(WorkAdmission admission);
 }

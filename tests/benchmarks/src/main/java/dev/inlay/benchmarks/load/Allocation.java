@@ -8,8 +8,11 @@ import java.io.IOException;
 import java.lang.management.ManagementFactory;
 import java.lang.management.ThreadInfo;
 import java.time.Duration;
+import java.util.HashMap;
 import java.util.List;
-import java.util.stream.LongStream;
+import java.util.Map;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import javax.management.remote.JMXConnector;
 import javax.management.remote.JMXConnectorFactory;
@@ -28,9 +31,13 @@ final class Allocation {
 
     static double bytesPerCall(Load load, List<MeasuredProcess> jvms) throws IOException {
         callAtLeast(load, WARM_UP_CALLS);
-        long before = allocated(jvms);
+        Map<String, Long> before = allocated(jvms);
         long calls = callAtLeast(load, COUNTED_CALLS);
-        return (double) (allocated(jvms) - before) / calls;
+        // By thread, because an idle thread that ends meanwhile would take its earlier bytes out of a total.
+        return allocated(jvms).entrySet().stream()
+                        .mapToDouble(thread -> thread.getValue() - before.getOrDefault(thread.getKey(), 0L))
+                        .sum()
+                / calls;
     }
 
     private static long callAtLeast(Load load, int count) throws IOException {
@@ -42,28 +49,31 @@ final class Allocation {
     }
 
     @SuppressWarnings("BanJNDI") // The address is that of a JVM that the benchmark has started.
-    private static long allocated(List<MeasuredProcess> jvms) throws IOException {
-        long bytes = 0;
+    private static Map<String, Long> allocated(List<MeasuredProcess> jvms) throws IOException {
+        Map<String, Long> bytes = new HashMap<>();
         for (MeasuredProcess jvm : jvms) {
             try (JMXConnector connector = JMXConnectorFactory.connect(addressOf(jvm))) {
-                bytes += allocated(ManagementFactory.newPlatformMXBeanProxy(
-                        connector.getMBeanServerConnection(),
-                        ManagementFactory.THREAD_MXBEAN_NAME,
-                        ThreadMXBean.class));
+                allocated(ManagementFactory.newPlatformMXBeanProxy(
+                                connector.getMBeanServerConnection(),
+                                ManagementFactory.THREAD_MXBEAN_NAME,
+                                ThreadMXBean.class))
+                        .forEach((thread, own) -> bytes.put(jvm.process().pid() + "/" + thread, own));
             }
         }
         return bytes;
     }
 
     /** Without the threads that serve this question. */
-    private static long allocated(ThreadMXBean threads) {
+    private static Map<Long, Long> allocated(ThreadMXBean threads) {
         long[] ids = Stream.of(threads.getThreadInfo(threads.getAllThreadIds()))
                 .filter(thread -> thread != null && !thread.getThreadName().matches("(RMI|JMX|Attach) .*"))
                 .mapToLong(ThreadInfo::getThreadId)
                 .toArray();
-        return LongStream.of(threads.getThreadAllocatedBytes(ids))
-                .filter(bytes -> bytes > 0)
-                .sum();
+        long[] bytes = threads.getThreadAllocatedBytes(ids);
+        return IntStream.range(0, ids.length)
+                .filter(i -> bytes[i] > 0)
+                .boxed()
+                .collect(Collectors.toMap(i -> ids[i], i -> bytes[i]));
     }
 
     private static JMXServiceURL addressOf(MeasuredProcess jvm) throws IOException {

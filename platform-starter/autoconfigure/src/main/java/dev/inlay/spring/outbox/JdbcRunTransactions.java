@@ -4,7 +4,6 @@ import dev.inlay.job.internal.delivery.TriggerClaim;
 import dev.inlay.time.BlockingCalls;
 import java.sql.Connection;
 import java.sql.SQLException;
-import java.sql.Statement;
 import java.util.Objects;
 import javax.sql.DataSource;
 import org.jspecify.annotations.Nullable;
@@ -30,9 +29,11 @@ final class JdbcRunTransactions {
         this.entityManagerFactory = entityManagerFactory;
         this.source = source;
         this.caller = new JdbcCaller(new JdbcTemplate(source) {
-            /** A transaction may commit after its deadline. Spring would not even roll it back for the exception of that deadline. */
+            /** The proxy would apply the deadline of the transaction, which may commit after that. Spring would not even roll it back for that exception. */
             @Override
-            protected void applyStatementSettings(Statement statement) {}
+            protected Connection createConnectionProxy(Connection connection) {
+                return connection;
+            }
         });
     }
 

@@ -56,8 +56,10 @@ final class StoredClaim implements TriggerClaim {
     @Override
     public Mono<Runnable> completeIn(TaskTable.Caller transaction) {
         Trigger trigger = delivery.trigger();
-        NextAttempt next = times.after(trigger, Outcome.SUCCEEDED, delivery.began(), time.now())
-                .next();
+        NextAttempt next = !trigger.isRepeating()
+                ? null
+                : times.after(trigger, Outcome.SUCCEEDED, delivery.began(), time.now())
+                        .next();
         // Under snapshot isolation, a change of a row that a deployment has replaced would roll the transaction back.
         Mono<Boolean> mayBeStored = trigger.isRepeating()
                 ? transaction.await(isStored(trigger)

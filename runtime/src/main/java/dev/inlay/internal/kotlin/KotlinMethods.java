@@ -1,10 +1,13 @@
 package dev.inlay.internal.kotlin;
 
+import java.lang.annotation.Annotation;
 import java.lang.reflect.Method;
 import java.lang.reflect.ParameterizedType;
 import java.lang.reflect.Type;
 import java.lang.reflect.WildcardType;
 import java.util.List;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -13,7 +16,57 @@ import org.jspecify.annotations.Nullable;
  */
 public final class KotlinMethods {
 
+    /** What the compiler appends for a value class: five bytes of a hash, in Base64 for URLs without padding. */
+    private static final Pattern HASHED = Pattern.compile("(.+)-[\\w-]{6}[AEIMQUYcgkosw048]");
+
     private KotlinMethods() {}
+
+    /**
+     * The name of any method, as its source declares it. Kotlin's compiler appends the name of the module to an {@code internal}
+     * function ({@code inner$shop}), and a hash to one with a value class in its signature ({@code pay-8Xq2abc}). Both change with the
+     * build, so they must not be part of a stored name.
+     */
+    public static String name(Method method) {
+        String compiled = method.getName();
+        if (compiled.indexOf('$') < 0 && compiled.indexOf('-') < 0) {
+            return compiled;
+        }
+        int module = compiled.lastIndexOf('$');
+        String withoutModule = module > 0 ? compiled.substring(0, module) : compiled;
+        Matcher hashed = HASHED.matcher(withoutModule);
+        // A name in the source may have these characters too, so the compiler's list of names has to confirm the result.
+        if (hashed.matches() && isInMetadata(method.getDeclaringClass(), hashed.group(1))) {
+            return hashed.group(1);
+        }
+        return isInMetadata(method.getDeclaringClass(), withoutModule) ? withoutModule : compiled;
+    }
+
+    /** Also looks at the supertypes, because the method may be that of a proxy. */
+    private static boolean isInMetadata(@Nullable Class<?> type, String name) {
+        if (type == null) {
+            return false;
+        }
+        for (Annotation annotation : type.getDeclaredAnnotations()) {
+            if (annotation.annotationType().getName().equals("kotlin.Metadata")
+                    && names(annotation).contains(name)) {
+                return true;
+            }
+        }
+        for (Class<?> implemented : type.getInterfaces()) {
+            if (isInMetadata(implemented, name)) {
+                return true;
+            }
+        }
+        return isInMetadata(type.getSuperclass(), name);
+    }
+
+    private static List<String> names(Annotation metadata) {
+        try {
+            return List.of((String[]) metadata.annotationType().getMethod("d2").invoke(metadata));
+        } catch (ReflectiveOperationException e) {
+            throw new IllegalStateException("Kotlin's metadata has no list of names", e);
+        }
+    }
 
     public static boolean isSuspending(Method method) {
         Class<?>[] types = method.getParameterTypes();

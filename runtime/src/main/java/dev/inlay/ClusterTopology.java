@@ -10,6 +10,7 @@ import dev.inlay.cluster.internal.ClusterStore;
 import dev.inlay.component.AppIdentity;
 import dev.inlay.component.ComponentHandle;
 import dev.inlay.component.ComponentRegistry;
+import dev.inlay.internal.contract.Contracts;
 import dev.inlay.job.internal.replica.DatabaseClock;
 import dev.inlay.peer.NameResolver;
 import dev.inlay.peer.PeerAddress;
@@ -123,6 +124,11 @@ final class ClusterTopology implements Topology {
     @Override
     public void shareRoutingRules(RuleDirectory.User subscriptions) {
         subscriptions.use(cluster.ruleDirectory());
+    }
+
+    @Override
+    public void shareContracts(Contracts contracts) {
+        contracts.use(cluster.contracts());
     }
 
     @Override

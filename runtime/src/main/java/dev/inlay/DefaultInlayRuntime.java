@@ -21,6 +21,7 @@ import dev.inlay.component.UsableManifests;
 import dev.inlay.component.reload.HotReload;
 import dev.inlay.configuration.ConfigurationBlock;
 import dev.inlay.health.Readiness;
+import dev.inlay.internal.contract.Contracts;
 import dev.inlay.metadata.DefaultMetadata;
 import dev.inlay.metadata.MetadataClient;
 import dev.inlay.middleware.Pipelines;
@@ -147,6 +148,7 @@ final class DefaultInlayRuntime implements InlayRuntime {
                 // Changes of configuration go to each subscriber, so they are no work that another instance could do.
                 block -> !topology.isClient() || block instanceof ConfigurationBlock);
         blocks.findClient(RuleDirectory.User.class).ifPresent(topology::shareRoutingRules);
+        blocks.findClient(Contracts.class).ifPresent(topology::shareContracts);
         this.hotReload =
                 hotReload(builder, manifests.usable(), new RuntimeReload(builder, policies, blocks, this::replacePlan));
         this.metadata = new DefaultMetadata(

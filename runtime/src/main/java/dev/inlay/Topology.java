@@ -6,6 +6,7 @@ import dev.inlay.cluster.ClusterStatus;
 import dev.inlay.cluster.internal.InstanceSigns;
 import dev.inlay.component.ComponentHandle;
 import dev.inlay.component.ComponentRegistry;
+import dev.inlay.internal.contract.Contracts;
 import dev.inlay.peer.NameResolver;
 import dev.inlay.peer.PeerAddress;
 import dev.inlay.peer.PeerCredentials;
@@ -106,6 +107,9 @@ sealed interface Topology permits StandaloneTopology, FormerMemberTopology, Clus
 
     /** Gives the subscriptions access to the routing rules of the other instances. */
     default void shareRoutingRules(RuleDirectory.User subscriptions) {}
+
+    /** Lets this instance and the others know each other's contracts. */
+    default void shareContracts(Contracts contracts) {}
 
     /** As {@link InlayRuntime#clusterStatus}. */
     default @Nullable ClusterStatus clusterStatus() {

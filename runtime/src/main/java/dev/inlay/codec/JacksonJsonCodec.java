@@ -15,6 +15,7 @@ import dev.inlay.codec.internal.CodecVariants;
 import dev.inlay.codec.internal.Jackson2Variants;
 import dev.inlay.codec.internal.Jackson2Writer;
 import dev.inlay.codec.internal.JsonWriter;
+import dev.inlay.codec.internal.TypeOutline;
 import java.io.IOException;
 import java.lang.reflect.Type;
 import java.util.Map;
@@ -112,6 +113,11 @@ final class JacksonJsonCodec implements JsonCodec, CodecVariants {
     @Override
     public boolean isCustomized(Class<?> type) {
         return variants().isCustomized(type);
+    }
+
+    @Override
+    public TypeOutline outline(Type type) {
+        return variants().outline(type);
     }
 
     private Jackson2Variants variants() {

@@ -102,7 +102,7 @@ record DefaultJobClient(RawJobClient jobs, JobScheduler scheduler, JobRegistry h
         return jobOf(
                 TaskNames.of(method.name(), options.key()),
                 options.schedule().withFailurePolicy(method.policy().fallback()),
-                new JobData(dataType, recorded.arguments()));
+                new JobData(handlers.stamp(method, dataType), recorded.arguments()));
     }
 
     Mono<Void> store(dev.inlay.scheduler.Job task) {

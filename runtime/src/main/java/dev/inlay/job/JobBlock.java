@@ -6,7 +6,9 @@ import dev.inlay.block.BlockInstance;
 import dev.inlay.block.BlockManifests;
 import dev.inlay.block.BuildingBlock;
 import dev.inlay.block.NoSettings;
+import dev.inlay.internal.contract.Contracts;
 import dev.inlay.job.internal.DeclaredJobs;
+import dev.inlay.job.internal.control.ContractDocument;
 import dev.inlay.job.internal.run.JobRegistry;
 import dev.inlay.scheduler.JobHandler;
 import dev.inlay.scheduler.JobScheduler;
@@ -51,10 +53,12 @@ public final class JobBlock implements BuildingBlock<NoSettings> {
         JobRegistry handlers = new JobRegistry(scheduler, context.time());
         DeclaredJobs declared = new DeclaredJobs(scheduler, context.time());
         DefaultJobClient typed = new DefaultJobClient(raw, scheduler, handlers, context.json());
+        Contracts contracts = new Contracts(new ContractDocument(scheduler), context.json(), context.time());
         BooleanSupplier canDeliver = () -> context.application().get() != null || !handlers.isEmpty();
         return new Instance(
                 scheduler,
                 handlers,
+                contracts,
                 context.time(),
                 canDeliver,
                 new JobDelivery(context, handlers),
@@ -63,6 +67,7 @@ public final class JobBlock implements BuildingBlock<NoSettings> {
                         raw,
                         declared,
                         handlers,
+                        contracts,
                         new DefaultJobChanges(typed, context.time()),
                         new DefaultJobInspection(handlers, declared),
                         new FailedTriggerClient(scheduler)));
@@ -72,6 +77,7 @@ public final class JobBlock implements BuildingBlock<NoSettings> {
     private record Instance(
             JobScheduler scheduler,
             JobRegistry registry,
+            Contracts contracts,
             TimeSource time,
             BooleanSupplier canDeliver,
             JobHandler delivery,
@@ -108,7 +114,7 @@ public final class JobBlock implements BuildingBlock<NoSettings> {
 
         @Override
         public Mono<Void> close() {
-            return registry.close();
+            return registry.close().doFirst(contracts::close);
         }
 
         @Override

@@ -59,6 +59,7 @@ import org.springframework.util.unit.DataSize;
  *     their sets, and flags such as isPaid. Defaults to false, but to true with inlay.defaults=2.
  * @param jobs Settings of jobs.
  * @param background Settings of background work: jobs, reminders, listeners, bindings and activities.
+ * @param contract Settings for stored work that meets changed code.
  */
 @ConfigurationProperties("inlay")
 public record InlayProperties(
@@ -90,7 +91,8 @@ public record InlayProperties(
         @DefaultValue("1") int defaults,
         @Nullable Boolean exactJson,
         @DefaultValue @NestedConfigurationProperty JobProperties jobs,
-        @DefaultValue @NestedConfigurationProperty BackgroundProperties background) {
+        @DefaultValue @NestedConfigurationProperty BackgroundProperties background,
+        @DefaultValue @NestedConfigurationProperty ContractProperties contract) {
 
     @ConstructorBinding
     public InlayProperties {}
@@ -101,6 +103,70 @@ public record InlayProperties(
         APPLICATION,
         /** Inlay's own, see {@link dev.inlay.codec.JsonCodec#standard()}. */
         STANDARD
+    }
+
+    /** Properties with the default settings of the contract. */
+    public InlayProperties(
+            boolean enabled,
+            boolean isolated,
+            @Nullable String appId,
+            @Nullable String namespace,
+            List<String> resourcesPaths,
+            List<String> configPaths,
+            Map<String, Component> components,
+            State state,
+            Pubsub pubsub,
+            Invoke invoke,
+            Actors actors,
+            Outbox outbox,
+            Inbox inbox,
+            @Nullable NameResolution nameResolution,
+            @Nullable Integer internalGrpcPort,
+            @Nullable String hostAddress,
+            Api api,
+            Kubernetes kubernetes,
+            DataSize maxBodySize,
+            Duration shutdownGrace,
+            Duration healthTimeout,
+            Duration shutdownDelay,
+            @Nullable Mapper jsonMapper,
+            Cluster cluster,
+            Workflows workflows,
+            int defaults,
+            @Nullable Boolean exactJson,
+            JobProperties jobs,
+            BackgroundProperties background) {
+        this(
+                enabled,
+                isolated,
+                appId,
+                namespace,
+                resourcesPaths,
+                configPaths,
+                components,
+                state,
+                pubsub,
+                invoke,
+                actors,
+                outbox,
+                inbox,
+                nameResolution,
+                internalGrpcPort,
+                hostAddress,
+                api,
+                kubernetes,
+                maxBodySize,
+                shutdownGrace,
+                healthTimeout,
+                shutdownDelay,
+                jsonMapper,
+                cluster,
+                workflows,
+                defaults,
+                exactJson,
+                jobs,
+                background,
+                ContractProperties.DEFAULTS);
     }
 
     /** Properties with version 1 of the defaults. */

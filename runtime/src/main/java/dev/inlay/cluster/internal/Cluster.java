@@ -4,6 +4,7 @@ import dev.inlay.cluster.ClusterSettings;
 import dev.inlay.cluster.ClusterStatus;
 import dev.inlay.component.AppIdentity;
 import dev.inlay.component.ComponentHandle;
+import dev.inlay.internal.contract.ContractMembers;
 import dev.inlay.message.RandomIds;
 import dev.inlay.peer.NameResolver;
 import dev.inlay.peer.PeerCredentials;
@@ -62,6 +63,10 @@ public final class Cluster {
 
     public RuleDirectory ruleDirectory() {
         return member.ruleDirectory();
+    }
+
+    public ContractMembers contracts() {
+        return member.contracts();
     }
 
     /** Probes other members with this transport, and closes its connections to those that are gone. Must precede {@link #join}. */

@@ -2,6 +2,7 @@ package dev.inlay.cluster.internal;
 
 import dev.inlay.cluster.ClusterStatus;
 import dev.inlay.component.AppIdentity;
+import dev.inlay.internal.contract.ContractMembers;
 import dev.inlay.peer.NameResolver;
 import dev.inlay.peer.PeerAddress;
 import dev.inlay.peer.internal.RuleDirectory;
@@ -38,6 +39,7 @@ final class ClusterMember implements Membership.Participant, MemberPlacement.Mem
     private final MemberPlacement placement;
     private final MemberResolver resolver;
     private final MemberRules rules;
+    private final MemberContracts contracts;
     private final PeerProbes probes;
     private final boolean isClient;
 
@@ -76,6 +78,7 @@ final class ClusterMember implements Membership.Participant, MemberPlacement.Mem
         this.placement = Placements.ofMembers(this, pointsPerHost);
         this.resolver = new MemberResolver(membership, joined, time);
         this.rules = new MemberRules(membership, this.app);
+        this.contracts = new MemberContracts(membership, this.app);
         this.probes = new PeerProbes(address -> connect.apply(address), membership::refresh, lease, time);
         this.isClient = isClient;
     }
@@ -90,6 +93,10 @@ final class ClusterMember implements Membership.Participant, MemberPlacement.Mem
 
     RuleDirectory ruleDirectory() {
         return rules;
+    }
+
+    ContractMembers contracts() {
+        return contracts;
     }
 
     /** Sets the listener for addresses that no member has any more. */
@@ -170,7 +177,8 @@ final class ClusterMember implements Membership.Participant, MemberPlacement.Mem
                 hosted,
                 rules.own(),
                 types.isEmpty() ? null : probes.candidacy(reachability.withheld()),
-                isClient);
+                isClient,
+                contracts.own());
     }
 
     private void assess(Set<String> types) {
@@ -210,6 +218,7 @@ final class ClusterMember implements Membership.Participant, MemberPlacement.Mem
             hosts = next.hosts(app);
             resolver.follow(next);
             rules.follow(next);
+            contracts.follow(next);
             vacantTypes = next.vacantTypes(app, hosts);
             probes.follow(next.peers(app).toList());
             assess(placement.address() == null ? Set.of() : placement.hosted());

@@ -26,6 +26,7 @@ import org.jspecify.annotations.Nullable;
  * @param routingRules as a {@link RuleDirectory} has them; empty also for a release that does not advertise them
  * @param candidacy null if it has no actor types, or is of a release that hosts its types in any case
  * @param isClient whether it will never host actors
+ * @param contract the fingerprints of what it stores and handles; empty also for a release that does not announce them
  */
 record MemberDescription(
         AppIdentity app,
@@ -34,7 +35,8 @@ record MemberDescription(
         Set<String> actorTypes,
         Map<String, Set<String>> routingRules,
         @Nullable Candidacy candidacy,
-        boolean isClient) {
+        boolean isClient,
+        Set<String> contract) {
 
     /**
      * What a member contributes to the {@link HostElection}.
@@ -88,6 +90,9 @@ record MemberDescription(
         if (isClient) {
             fields.put("client", true);
         }
+        if (!contract.isEmpty()) {
+            fields.put("contract", new TreeSet<>(contract));
+        }
         return new String(JsonCodec.standard().encode(fields), StandardCharsets.UTF_8);
     }
 
@@ -106,7 +111,8 @@ record MemberDescription(
                     strings(types),
                     fields.get("routingRules") instanceof Map<?, ?> rules ? routingRules(rules) : Map.of(),
                     candidacy(fields),
-                    Boolean.TRUE.equals(fields.get("client")));
+                    Boolean.TRUE.equals(fields.get("client")),
+                    fields.get("contract") instanceof List<?> contract ? strings(contract) : Set.of());
         }
         throw new IllegalArgumentException("the description of a member of the cluster cannot be read");
     }

@@ -2,6 +2,7 @@ package dev.inlay.codec.internal;
 
 import dev.inlay.codec.GuardedCodec;
 import dev.inlay.codec.JsonCodec;
+import java.lang.reflect.Type;
 
 /** Derives codecs that lose less of a value from a mapper, which stays as it is. A codec that the application has written has no variants. */
 public interface CodecVariants {
@@ -24,6 +25,9 @@ public interface CodecVariants {
     /** Whether a serializer or a mix-in decides what is written of this class. */
     boolean isCustomized(Class<?> type);
 
+    /** How the mapper reads this type. */
+    TypeOutline outline(Type type);
+
     static JsonCodec of(JsonCodec codec, Variant variant) {
         if (codec instanceof GuardedCodec guarded) {
             return new GuardedCodec(of(guarded.unguarded(), variant));
@@ -36,5 +40,13 @@ public interface CodecVariants {
             return customizes(guarded.unguarded(), type);
         }
         return !(codec instanceof CodecVariants variants) || variants.isCustomized(type);
+    }
+
+    /** Nothing is known of a codec that the application has written. */
+    static TypeOutline outline(JsonCodec codec, Type type) {
+        if (codec instanceof GuardedCodec guarded) {
+            return outline(guarded.unguarded(), type);
+        }
+        return codec instanceof CodecVariants variants ? variants.outline(type) : TypeOutline.UNKNOWN;
     }
 }

@@ -7,6 +7,7 @@ import com.fasterxml.jackson.databind.SerializationFeature;
 import com.fasterxml.jackson.databind.ser.impl.UnknownSerializer;
 import com.fasterxml.jackson.databind.ser.std.BeanSerializerBase;
 import dev.inlay.codec.JsonCodec;
+import java.lang.reflect.Type;
 import java.util.function.Function;
 
 /** The {@link CodecVariants} of a mapper of Jackson 2. */
@@ -53,5 +54,10 @@ public final class Jackson2Variants implements CodecVariants {
         } catch (JsonMappingException notWritable) {
             return false;
         }
+    }
+
+    @Override
+    public TypeOutline outline(Type type) {
+        return new Jackson2Outlines(mapper).of(type);
     }
 }

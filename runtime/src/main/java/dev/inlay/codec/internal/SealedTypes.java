@@ -1,7 +1,10 @@
 package dev.inlay.codec.internal;
 
 import java.lang.reflect.Modifier;
+import java.lang.reflect.Type;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -25,6 +28,15 @@ public final class SealedTypes {
                 .distinct()
                 .toList();
         return found.size() == 1 ? found.get(0) : null;
+    }
+
+    /** The classes that a name can select. */
+    public static Map<String, Type> byName(Class<?> sealed) {
+        Map<String, Type> found = new HashMap<>();
+        members(sealed)
+                .filter(type -> type.equals(find(sealed, type.getSimpleName())))
+                .forEach(type -> found.put(type.getSimpleName(), type));
+        return found;
     }
 
     private static Stream<Class<?>> members(Class<?> type) {

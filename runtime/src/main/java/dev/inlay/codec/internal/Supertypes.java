@@ -15,4 +15,9 @@ public final class Supertypes {
                 ? Stream.empty()
                 : Stream.concat(Stream.of(type), direct.flatMap(Supertypes::of)).distinct();
     }
+
+    /** Whether the class comes with Java, so that no deployment changes it. */
+    public static boolean isOfJdk(Class<?> type) {
+        return type.getName().startsWith("java.");
+    }
 }

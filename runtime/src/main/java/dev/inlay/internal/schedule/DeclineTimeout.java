@@ -16,6 +16,9 @@ public final class DeclineTimeout {
 
     public static final Duration MAX_WAIT = Duration.ofHours(1);
 
+    /** Marks a decline that never becomes a failure. It is in the reason, because the protocols carry nothing else. */
+    static final String WAITS_FOR_CODE = "it waits for code that can read it: ";
+
     /** The wait of further triggers begins with their due time. */
     static final int MAX_TRACKED = 10_000;
 
@@ -33,7 +36,7 @@ public final class DeclineTimeout {
      * @param job identifies the job
      */
     public Outcome apply(Object job, Progress progress, Outcome outcome, Instant now) {
-        if (outcome.kind() != Outcome.Kind.DECLINED) {
+        if (outcome.kind() != Outcome.Kind.DECLINED || outcome.reason().contains(WAITS_FOR_CODE)) {
             return outcome;
         }
         forgetBefore(now.minus(FORGET_AFTER));

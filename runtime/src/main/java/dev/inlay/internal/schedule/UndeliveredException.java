@@ -1,6 +1,7 @@
 package dev.inlay.internal.schedule;
 
 import dev.inlay.error.ErrorMessages;
+import dev.inlay.internal.contract.NotUnderstoodException;
 
 /** A trigger has certainly not reached the application, so it does not count as an attempt. */
 public final class UndeliveredException extends RuntimeException {
@@ -24,6 +25,11 @@ public final class UndeliveredException extends RuntimeException {
     /** The instance has no handler for the trigger; see {@link Outcome.Kind#DECLINED}. */
     public static UndeliveredException declined(String reason) {
         return new UndeliveredException(reason + DECLINED);
+    }
+
+    /** The instance has a handler, which would misread the trigger's data. That wait has no limit; see {@link DeclineTimeout}. */
+    public static UndeliveredException notUnderstood(NotUnderstoodException cause) {
+        return declined(DeclineTimeout.WAITS_FOR_CODE + cause.reason() + " (cure: " + cause.cure() + ")");
     }
 
     Outcome outcome() {

@@ -35,6 +35,6 @@ record RemoteJobControl(
                         error -> new JobSchedulerException(
                                 JobSchedulerException.Reason.FAILED,
                                 "the scheduler keeps no runs, and cannot pause, start or cancel them (cure: Inlay's scheduler, of this release or a later one)",
-                                error));
+                                new UnsupportedOperationException(operation.name(), error)));
     }
 }

@@ -16,6 +16,7 @@ import dev.inlay.spring.InlayRuntimeCustomizer;
 import dev.inlay.spring.internal.VersionedDefaults;
 import dev.inlay.spring.internal.call.BackgroundLifecycle;
 import dev.inlay.spring.internal.call.BackgroundShutdown;
+import dev.inlay.spring.internal.contract.ContractLifecycle;
 import dev.inlay.spring.internal.json.ApplicationCodec;
 import dev.inlay.spring.internal.report.DiscardedCallCheck;
 import dev.inlay.spring.internal.report.StartupSummary;
@@ -217,6 +218,11 @@ public class InlayAutoConfiguration {
     ComponentsLifecycle inlayComponentsLifecycle(
             InlayRuntime runtime, RuntimeStarter starter, InlayProperties properties) {
         return new ComponentsLifecycle(runtime, starter, properties.shutdownGrace());
+    }
+
+    @Bean
+    ContractLifecycle inlayContractLifecycle(InlayRuntime runtime, InlayProperties properties) {
+        return new ContractLifecycle(runtime, properties);
     }
 
     @Bean

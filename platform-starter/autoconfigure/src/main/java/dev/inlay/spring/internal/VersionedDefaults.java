@@ -39,7 +39,8 @@ public final class VersionedDefaults implements ConfigurationPropertiesBindHandl
             new Change(2, "inlay.background.concurrency", "64"),
             new Change(2, "inlay.background.keep-alive", "true"),
             new Change(2, "inlay.background.spring-advice", "true"),
-            new Change(2, "inlay.background.strict", "true"));
+            new Change(2, "inlay.background.strict", "true"),
+            new Change(3, "inlay.contract.strict", "true"));
 
     /** Only this version may get more rows, and only until it is released. */
     private static final int LATEST = 3;

@@ -5,6 +5,7 @@ import dev.inlay.job.Job;
 import dev.inlay.job.JobName;
 import dev.inlay.spring.method.BeanMethod;
 import dev.inlay.spring.method.InvalidMethodException;
+import java.lang.reflect.Type;
 import org.jspecify.annotations.Nullable;
 import org.springframework.core.GenericTypeResolver;
 import org.springframework.core.MethodParameter;
@@ -52,12 +53,15 @@ record JobMethod(BeanMethod method, int nameIndex, int dataIndex) {
         return dataIndex >= 0;
     }
 
-    @Nullable Object[] arguments(String name, byte[] body, JsonCodec json) {
-        Object data = hasData() && body.length > 0
-                ? json.decode(
-                        body,
-                        GenericTypeResolver.resolveType(method.parameters().get(dataIndex), method.beanClass()))
+    @Nullable Type dataType() {
+        return hasData()
+                ? GenericTypeResolver.resolveType(method.parameters().get(dataIndex), method.beanClass())
                 : null;
+    }
+
+    @Nullable Object[] arguments(String name, byte[] body, JsonCodec json) {
+        Type type = dataType();
+        Object data = type != null && body.length > 0 ? json.decode(body, type) : null;
         @Nullable Object[] arguments = new Object[Math.max(nameIndex, dataIndex) + 1];
         for (int i = 0; i < arguments.length; i++) {
             arguments[i] = i == nameIndex ? name : data;

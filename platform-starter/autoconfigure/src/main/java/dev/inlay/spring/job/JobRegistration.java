@@ -5,6 +5,7 @@ import dev.inlay.block.BlockContext;
 import dev.inlay.codec.JsonCodec;
 import dev.inlay.error.ErrorMessages;
 import dev.inlay.internal.call.MethodInvoker;
+import dev.inlay.internal.contract.Contracts;
 import dev.inlay.job.Durable;
 import dev.inlay.job.Job;
 import dev.inlay.job.JobClient;
@@ -53,6 +54,7 @@ final class JobRegistration {
     private final MethodSelection selection;
     private final JsonCodec json;
     private final Supplier<JsonCodec> checkedJson;
+    private final JobContracts contracts;
     private final Map<String, AnnotatedJob> owners = new HashMap<>();
     private final List<ProxyRecorder.Target> targets = new ArrayList<>();
     private final Map<String, JobOptions> schedules = new HashMap<>();
@@ -70,6 +72,7 @@ final class JobRegistration {
         this.selection = new MethodSelection(settings.include(), settings.exclude());
         this.json = codec;
         this.checkedJson = SingletonSupplier.of(() -> Values.strict(codec));
+        this.contracts = new JobContracts(runtime.client(Contracts.class), codec, checkedJson);
     }
 
     /**
@@ -81,8 +84,9 @@ final class JobRegistration {
             try {
                 String name = MethodNames.of(method, methods, texts);
                 reserve(name, method);
-                registry.add(
-                        method.annotation() instanceof Job job ? ofJob(name, method, job) : ofDurable(name, method));
+                JobDefinition definition =
+                        method.annotation() instanceof Job job ? ofJob(name, method, job) : ofDurable(name, method);
+                registry.add(definition, contracts.declare(method, definition));
             } catch (IllegalArgumentException | BeansException e) {
                 throw method.invalid("cannot be scheduled: " + ErrorMessages.of(e));
             }

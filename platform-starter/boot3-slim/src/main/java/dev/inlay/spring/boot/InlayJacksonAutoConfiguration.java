@@ -9,6 +9,7 @@ import dev.inlay.codec.internal.CodecVariants;
 import dev.inlay.codec.internal.Jackson2Variants;
 import dev.inlay.codec.internal.Jackson2Writer;
 import dev.inlay.codec.internal.JsonWriter;
+import dev.inlay.codec.internal.TypeOutline;
 import dev.inlay.spring.InlayProperties;
 import dev.inlay.spring.InlayProperties.Mapper;
 import dev.inlay.spring.JacksonCodec;
@@ -134,6 +135,11 @@ public class InlayJacksonAutoConfiguration {
         @Override
         public boolean isCustomized(Class<?> type) {
             return variants().isCustomized(type);
+        }
+
+        @Override
+        public TypeOutline outline(Type type) {
+            return variants().outline(type);
         }
 
         private Jackson2Variants variants() {

@@ -4,6 +4,7 @@ import dev.inlay.annotation.InternalApi;
 import dev.inlay.codec.JsonCodec;
 import dev.inlay.codec.internal.CodecVariants;
 import dev.inlay.codec.internal.JsonWriter;
+import dev.inlay.codec.internal.TypeOutline;
 import dev.inlay.spring.InlayProperties;
 import dev.inlay.spring.InlayProperties.Mapper;
 import dev.inlay.spring.JacksonCodec;
@@ -78,6 +79,11 @@ public class InlayJacksonAutoConfiguration {
         @Override
         public boolean isCustomized(Class<?> type) {
             return Jackson3Variants.isCustomized(mapper, type);
+        }
+
+        @Override
+        public TypeOutline outline(Type type) {
+            return new Jackson3Outlines(mapper).of(type);
         }
     }
 }

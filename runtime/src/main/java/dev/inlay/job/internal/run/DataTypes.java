@@ -4,13 +4,36 @@ import dev.inlay.job.internal.store.SchedulerDocuments;
 import dev.inlay.scheduler.JobData;
 import java.util.HashMap;
 import java.util.Map;
+import org.jspecify.annotations.Nullable;
 
-/** Keeps the context of a job's creator in the type of its data. Every scheduler stores that, and no handler gets it as part of the data. */
+/** Keeps the context of a job's creator, and the stamp of a task's call, in the type of its data. Every scheduler stores that, and no handler gets it as part of the data. */
 public final class DataTypes {
 
     private static final String WITH_CONTEXT = "inlay.dev/context;";
 
+    /** The stamp is the first entry of the context, which a release without stamps skips. */
+    private static final String STAMP = "call";
+
+    private static final String WITH_STAMP = WITH_CONTEXT + "{\"" + STAMP + "\":\"";
+
     private DataTypes() {}
+
+    /**
+     * @param type a result of {@link #withContext}
+     * @param stamp needs no escapes in JSON
+     */
+    public static String withStamp(String type, String stamp) {
+        return WITH_STAMP + stamp + (type.isEmpty() ? "\"}" : "\"," + type.substring(WITH_CONTEXT.length() + 1));
+    }
+
+    static @Nullable String stampOf(String type) {
+        int end = endOfStamp(type);
+        return end < 0 ? null : type.substring(WITH_STAMP.length(), end);
+    }
+
+    private static int endOfStamp(String type) {
+        return type.startsWith(WITH_STAMP) ? type.indexOf('"', WITH_STAMP.length()) : -1;
+    }
 
     /** The type of plain bytes if there is no context. */
     public static String withContext(Map<String, String> context) {
@@ -23,12 +46,13 @@ public final class DataTypes {
     }
 
     static Map<String, String> contextOf(String type) {
-        if (!type.startsWith(WITH_CONTEXT)) {
+        if (!type.startsWith(WITH_CONTEXT) || endOfStamp(type) == type.length() - 2) {
             return Map.of();
         }
         Map<?, ?> stored = SchedulerDocuments.decode("context", type.substring(WITH_CONTEXT.length()), Map.class);
         Map<String, String> context = new HashMap<>();
         stored.forEach((name, value) -> context.put(String.valueOf(name), String.valueOf(value)));
+        context.remove(STAMP);
         return context;
     }
 }

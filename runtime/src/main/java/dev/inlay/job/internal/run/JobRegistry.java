@@ -1,6 +1,7 @@
 package dev.inlay.job.internal.run;
 
 import dev.inlay.internal.call.StoredContext;
+import dev.inlay.internal.contract.ContractReader;
 import dev.inlay.job.JobMethodStatus;
 import dev.inlay.job.JobRun;
 import dev.inlay.job.TaskCall;
@@ -64,8 +65,13 @@ public final class JobRegistry {
         this.time = time;
     }
 
+    /** Adds a method whose data are read without a check. */
     public void add(JobDefinition method) {
-        MethodRunner runner = new MethodRunner(method, this, time);
+        add(method, null);
+    }
+
+    public void add(JobDefinition method, @Nullable ContractReader reader) {
+        MethodRunner runner = new MethodRunner(method, reader, this, time);
         methods.put(method.name(), runner);
         method.jobs().forEach(pattern -> handlers.putForPattern(pattern, new Handler(runner, null)));
     }
@@ -146,6 +152,12 @@ public final class JobRegistry {
                             + " that the task calls; enqueue in an ApplicationRunner instead of a constructor or @PostConstruct)");
         }
         return current.record(type, call);
+    }
+
+    /** Adds to the type of a task's data which version of its method has recorded the call. */
+    public String stamp(JobDefinition method, String dataType) {
+        MethodRunner runner = methods.get(method.name());
+        return runner == null ? dataType : runner.arguments().stamp(dataType);
     }
 
     public Map<String, String> captureContext(ContextView caller) {

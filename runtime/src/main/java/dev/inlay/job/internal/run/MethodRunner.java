@@ -1,17 +1,16 @@
 package dev.inlay.job.internal.run;
 
-import dev.inlay.app.JobMessages;
 import dev.inlay.internal.call.Invocation;
 import dev.inlay.internal.call.MethodInvoker;
 import dev.inlay.internal.concurrent.Limiter;
 import dev.inlay.internal.concurrent.QueueLimit;
+import dev.inlay.internal.contract.ContractReader;
 import dev.inlay.internal.schedule.Outcome;
 import dev.inlay.internal.schedule.OutcomeException;
 import dev.inlay.internal.schedule.UndeliveredException;
 import dev.inlay.job.internal.control.ControlCall;
 import dev.inlay.job.internal.control.TriggerRef;
 import dev.inlay.job.internal.delivery.MethodOffer;
-import dev.inlay.scheduler.JobData;
 import dev.inlay.scheduler.JobSchedulerException;
 import dev.inlay.time.TimeSource;
 import dev.inlay.time.internal.Handoff;
@@ -41,6 +40,7 @@ public final class MethodRunner {
     private static final Duration SHORT_INTERVAL = Duration.ofMillis(100);
 
     private final JobDefinition definition;
+    private final StoredArguments arguments;
     private final JobRegistry registry;
     private final TimeSource time;
     private final @Nullable RateGate rate;
@@ -53,9 +53,10 @@ public final class MethodRunner {
 
     private final AtomicBoolean hasWarned = new AtomicBoolean();
 
-    MethodRunner(JobDefinition definition, JobRegistry registry, TimeSource time) {
+    MethodRunner(JobDefinition definition, @Nullable ContractReader reader, JobRegistry registry, TimeSource time) {
         Duration interval = definition.policy().startInterval();
         this.definition = definition;
+        this.arguments = new StoredArguments(reader, definition.isDurable());
         this.registry = registry;
         this.time = time;
         this.rate = interval == null ? null : new RateGate(definition.name(), interval, registry, time);
@@ -68,6 +69,10 @@ public final class MethodRunner {
 
     public JobDefinition definition() {
         return definition;
+    }
+
+    StoredArguments arguments() {
+        return arguments;
     }
 
     /** @param competes see {@link MethodOffer.Receiver#competesForJobs} */
@@ -93,8 +98,12 @@ public final class MethodRunner {
 
     /** @param observed wraps the call of the method, without the wait before it */
     public Mono<Void> run(ActiveRun run, UnaryOperator<Mono<Void>> observed) {
+        return arguments.read(run.job().data()).flatMap(data -> run(run, data, observed));
+    }
+
+    private Mono<Void> run(ActiveRun run, byte[] data, UnaryOperator<Mono<Void>> observed) {
         String trigger = run.triggerId();
-        Mono<Void> call = run.execute(observed.apply(Mono.defer(() -> invoke(run))));
+        Mono<Void> call = run.execute(observed.apply(Mono.defer(() -> invoke(run, data))));
         if (trigger == null) {
             warnOfOtherScheduler();
             // Dapr's scheduler would count a trigger that is handed back as a failed attempt.
@@ -151,20 +160,19 @@ public final class MethodRunner {
                         .flatMap(may -> may ? Mono.empty() : Mono.error(new OutcomeException(Outcome.RETURNED))));
     }
 
-    private Mono<Void> invoke(ActiveRun run) {
-        JobData data = run.job().data();
+    private Mono<Void> invoke(ActiveRun run, byte[] data) {
         boolean mayBeRepeat =
                 run.triggerId() == null || run.dueTime().plus(MIN_REDELIVERY).isBefore(time.now());
         Invocation invocation = new Invocation(
                 run.workId(),
                 mayBeRepeat,
-                DataTypes.contextOf(data.type()),
+                DataTypes.contextOf(run.job().data().type()),
                 definition.policy().timeout(),
                 run::attach,
                 run::enter);
         return definition
                 .invoker()
-                .invoke(invocation, definition.arguments().apply(run.name(), JobMessages.body(data)))
+                .invoke(invocation, definition.arguments().apply(run.name(), data))
                 .onErrorResume(
                         failure -> run.isCommitted(),
                         failure -> Mono.fromRunnable(() -> LOG.error(

@@ -36,7 +36,10 @@ public final class SchedulerDocuments {
     /** A part of the history of a method. */
     public static final String RUNS = "runs/";
 
-    public static final List<String> PREFIXES = List.of(PAUSED, PERMITS, RATE, SEEN, RUNNING, CANCELLED, RUNS);
+    /** The history of an application's contract. */
+    public static final String CONTRACT = "contract/";
+
+    public static final List<String> PREFIXES = List.of(PAUSED, PERMITS, RATE, SEEN, RUNNING, CANCELLED, RUNS, CONTRACT);
 
     /** The jobs that a replica is running. The number of its run follows, instead of a target. */
     public static final String NAMES = "names/";

@@ -2,6 +2,7 @@ package dev.inlay.spring.internal.json;
 
 import dev.inlay.codec.JsonCodec;
 import dev.inlay.codec.internal.CodecVariants;
+import dev.inlay.codec.internal.TypeOutline;
 import dev.inlay.codec.internal.ValueComparison;
 import dev.inlay.spring.InlayProperties;
 import java.lang.reflect.Type;
@@ -102,5 +103,10 @@ public final class ApplicationCodec implements JsonCodec, CodecVariants {
     @Override
     public boolean isCustomized(Class<?> type) {
         return CodecVariants.customizes(plain, type);
+    }
+
+    @Override
+    public TypeOutline outline(Type type) {
+        return CodecVariants.outline(plain, type);
     }
 }

@@ -3,6 +3,7 @@ package dev.inlay.spring.internal.json;
 import dev.inlay.codec.CodecException;
 import dev.inlay.codec.JsonCodec;
 import dev.inlay.codec.internal.CodecVariants;
+import dev.inlay.codec.internal.TypeOutline;
 import dev.inlay.spring.InlayProperties.Mapper;
 import java.lang.reflect.Type;
 import java.util.Arrays;
@@ -130,5 +131,10 @@ public final class TwoFormatCodec implements JsonCodec, CodecVariants {
     @Override
     public boolean isCustomized(Class<?> type) {
         return CodecVariants.customizes(writer, type);
+    }
+
+    @Override
+    public TypeOutline outline(Type type) {
+        return CodecVariants.outline(writer, type);
     }
 }

@@ -1,0 +1,40 @@
+package dev.inlay.spring.job;
+
+import dev.inlay.codec.JsonCodec;
+import dev.inlay.internal.contract.ContractReader;
+import dev.inlay.internal.contract.Contracts;
+import dev.inlay.internal.contract.Declaration;
+import dev.inlay.internal.contract.WorkKind;
+import dev.inlay.job.internal.run.JobDefinition;
+import java.lang.reflect.Type;
+import java.util.List;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Declares job methods in the application's contract.
+ *
+ * @param json reads the data of named jobs
+ * @param checkedJson reads the arguments of tasks
+ */
+record JobContracts(Contracts contracts, JsonCodec json, Supplier<JsonCodec> checkedJson) {
+
+    /** Returns null for a method that gets no data. */
+    @Nullable ContractReader declare(AnnotatedJob method, JobDefinition definition) {
+        if (method.isHandler()) {
+            Type data = JobMethod.of(method.method()).dataType();
+            Declaration job = of(WorkKind.JOB, definition);
+            return contracts.declare(data == null ? job : job.withValue(data), json);
+        } else if (!definition.isDurable() || !method.scheduled().isEmpty()) {
+            contracts.declare(of(WorkKind.SCHEDULE, definition), json);
+            return null;
+        }
+        List<Type> types = TaskArguments.of(method, checkedJson.get()).types();
+        return contracts.declare(
+                of(WorkKind.TASK, definition).withParameters(method.method().method(), types), checkedJson.get());
+    }
+
+    private static Declaration of(WorkKind kind, JobDefinition definition) {
+        return Declaration.of(kind, definition.name());
+    }
+}

@@ -1,0 +1,198 @@
+package dev.inlay.internal.contract;
+
+import dev.inlay.codec.CodecException;
+import dev.inlay.codec.JsonCodec;
+import dev.inlay.internal.contract.VersionReading.Harm;
+import dev.inlay.internal.contract.VersionReading.Misfit;
+import java.lang.reflect.Type;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+import reactor.core.publisher.Mono;
+
+/**
+ * Decides whether the code of this instance may read the stored values of one {@link Declaration}. The caller still decodes them.
+ *
+ * <p>A value that carries the {@linkplain #stamp stamp} of this version costs a comparison of two texts. One without a stamp is parsed only if
+ * another version in the history can have written something harmful. Thread-safe.
+ */
+public final class ContractReader {
+
+    private static final byte[] ABSENT = {};
+
+    private record Own(ContractEntry entry, String stamp) {}
+
+    private final Declaration declaration;
+    private final JsonCodec codec;
+    private final Contracts contracts;
+    private volatile @Nullable Own own;
+    private volatile @Nullable Readings readings;
+
+    ContractReader(Declaration declaration, JsonCodec codec, Contracts contracts) {
+        this.declaration = declaration;
+        this.codec = codec;
+        this.contracts = contracts;
+    }
+
+    /** Made on first use, so that the thread which starts the application does not wait for the mapper. Two threads may each make it. */
+    private Own own() {
+        Own current = own;
+        if (current == null) {
+            ContractEntry entry = declaration.describe(contracts.shapes());
+            current = new Own(entry, Stamp.of(entry));
+            own = current;
+        }
+        return current;
+    }
+
+    ContractEntry entry() {
+        return own().entry();
+    }
+
+    /** A short text to store beside the arguments or the value, which names this version and its parameters. */
+    public String stamp() {
+        return own().stamp();
+    }
+
+    /**
+     * Emits the arguments in the order of this code's parameters, with no bytes for one that the call lacks. Fails with
+     * {@link NotUnderstoodException}. Emits on the subscriber's thread, unless the history is being read.
+     *
+     * @param stamp null if the call has none; its arguments are then bound by their positions
+     */
+    public Mono<List<byte[]>> arguments(@Nullable String stamp, List<byte[]> stored) {
+        return whenKnown(stamp, () -> argumentsNow(stamp, stored));
+    }
+
+    /** As {@link #arguments}, for the result or the one value of the declaration. */
+    public Mono<Void> value(@Nullable String stamp, byte[] json) {
+        return whenKnown(stamp, () -> {
+                    checkValueNow(stamp, json);
+                    return true;
+                })
+                .then();
+    }
+
+    private <T> Mono<T> whenKnown(@Nullable String stamp, Supplier<T> read) {
+        return Mono.defer(() -> {
+            Mono<Void> loading = stamp().equals(stamp) ? null : contracts.loading(stamp);
+            return loading == null ? Mono.just(read.get()) : loading.then(Mono.fromSupplier(read));
+        });
+    }
+
+    /**
+     * As {@link #arguments}, for code that cannot wait. It follows {@link Contracts#whenCurrent}.
+     *
+     * @throws NotUnderstoodException if the work must wait
+     */
+    public List<byte[]> argumentsNow(@Nullable String stamp, List<byte[]> stored) {
+        if (stamp().equals(stamp)) {
+            return byPosition(stored);
+        }
+        Slot slot = stamp == null ? Slot.POSITIONAL_ARGUMENTS : Slot.NAMED_ARGUMENTS;
+        List<VersionReading> candidates = readings().of(slot, stamp);
+        check(candidates, slot, stored, declaration.parameters());
+        return stamp == null ? byPosition(stored) : candidates.get(0).bind(stored);
+    }
+
+    /**
+     * As {@link #value}, for code that cannot wait. It follows {@link Contracts#whenCurrent}.
+     *
+     * @throws NotUnderstoodException if the work must wait
+     */
+    public void checkValueNow(@Nullable String stamp, byte[] json) {
+        Type type = declaration.value();
+        if (type != null && json.length > 0 && !stamp().equals(stamp)) {
+            List<VersionReading> candidates = readings().of(Slot.VALUE, stamp);
+            if (!candidates.isEmpty()) {
+                check(candidates, Slot.VALUE, List.of(json), List.of(type));
+            }
+        }
+    }
+
+    private List<byte[]> byPosition(List<byte[]> stored) {
+        int count = declaration.parameters().size();
+        if (stored.size() >= count) {
+            return stored.subList(0, count);
+        }
+        List<byte[]> padded = new ArrayList<>(stored);
+        while (padded.size() < count) {
+            padded.add(ABSENT);
+        }
+        return padded;
+    }
+
+    private Readings readings() {
+        ContractHistory history = contracts.history();
+        Readings current = readings;
+        if (current == null || !current.isOf(history)) {
+            current = new Readings(history, entry());
+            readings = current;
+        }
+        return current;
+    }
+
+    /** Of several reasons to wait, one for which a drop is not the only harm is reported. */
+    private void check(List<VersionReading> candidates, Slot slot, List<byte[]> stored, List<Type> types) {
+        NotUnderstoodException found = null;
+        for (VersionReading reading : candidates) {
+            Misfit misfit = reading.check(stored, values -> roundTrip(values, types));
+            NotUnderstoodException wait = misfit == null ? null : judge(reading, slot, misfit);
+            if (wait != null && (found == null || (found.dropsOnly() && !wait.dropsOnly()))) {
+                found = wait;
+            }
+        }
+        if (found != null) {
+            contracts.reports().waits(entry(), found);
+            throw found;
+        }
+    }
+
+    private @Nullable List<byte[]> roundTrip(List<byte[]> values, List<Type> types) {
+        List<@Nullable Object> read = new ArrayList<>();
+        for (int i = 0; i < values.size(); i++) {
+            read.add(values.get(i).length == 0 ? null : codec.decode(values.get(i), types.get(i)));
+        }
+        List<byte[]> written = new ArrayList<>();
+        try {
+            for (int i = 0; i < values.size(); i++) {
+                written.add(values.get(i).length == 0 ? ABSENT : codec.encode(read.get(i), types.get(i)));
+            }
+        } catch (CodecException unwritable) {
+            return null;
+        }
+        return written;
+    }
+
+    /** Null if the value is read in spite of the misfit. */
+    private @Nullable NotUnderstoodException judge(VersionReading reading, Slot slot, Misfit misfit) {
+        WorkKind kind = declaration.kind();
+        Difference difference = misfit.difference();
+        boolean hasPeer = hasPeerFor(reading.writer(), slot);
+        String cure = reading.isNewer() ? "deploy the newer version, which has stored it" : difference.cure();
+        if (reading.isNewer() && difference.type() == Difference.Type.REMOVED) {
+            cure += "; " + difference.cure();
+        }
+        boolean isOptional = misfit.harm() == Harm.LOSS && kind.readsInPart();
+        if (misfit.harm() == Harm.UNREADABLE
+                || (hasPeer && !kind.failsCalls())
+                || (contracts.isStrict() && !isOptional)) {
+            boolean dropsOnly = misfit.harm() == Harm.LOSS && difference.type() == Difference.Type.REMOVED;
+            return new NotUnderstoodException(entry().key(), difference.problem(), cure, hasPeer, dropsOnly);
+        }
+        if (!isOptional) {
+            contracts.reports().misreads(entry(), difference.problem(), cure);
+        }
+        return null;
+    }
+
+    private boolean hasPeerFor(ContractEntry writer, Slot slot) {
+        return Objects.requireNonNull(readings).versions().stream()
+                .filter(version ->
+                        !version.fingerprint().equals(entry().fingerprint()) && contracts.isRunning(version))
+                .anyMatch(version -> slot.compare(writer, version).stream()
+                        .allMatch(difference -> difference.type() == Difference.Type.ADDED));
+    }
+}

@@ -1,0 +1,90 @@
+package dev.inlay.internal.contract;
+
+import java.util.List;
+import java.util.stream.Collectors;
+
+/**
+ * One way in which the shape of a reader differs from the shape with which a value was written.
+ *
+ * @param path of the object that has the field or parameter; otherwise of the value itself
+ * @param name the field, the constant or the subtype; for {@link Type#RETYPED}, the type that was written
+ * @param others for {@link Type#RENAMED}, the new fields beside it; for {@link Type#RETYPED}, the reader's type
+ * @param isParameter whether the field is a parameter of a method
+ */
+record Difference(Type type, ValuePath path, String name, List<String> others, boolean isParameter) {
+
+    enum Type {
+        /** The reader has a field that the value lacks, and gets null or zero. */
+        ADDED,
+        /** The same, but the mapper fails without it. */
+        REQUIRED,
+        /** The reader lacks a field, and drops its value. */
+        REMOVED,
+        /** The same, but the mapper fails on it. */
+        REJECTED,
+        /** The reader lacks a field and has new ones beside it, so a value may be meant for one of those. */
+        RENAMED,
+        /** The reader has a type that cannot hold each value of the former one. */
+        RETYPED,
+        /** The reader lacks a constant of an enum. */
+        UNKNOWN_CONSTANT,
+        /** The reader lacks a subtype. */
+        UNKNOWN_SUBTYPE
+    }
+
+    Difference as(Type other) {
+        return new Difference(other, path, name, List.of(), isParameter);
+    }
+
+    /** Whether both concern the same field. */
+    boolean isAt(Difference other) {
+        return name.equals(other.name) && path.toString().equals(other.path.toString());
+    }
+
+    /** As {@code the field 'order.amount'}. */
+    String field() {
+        return "the " + noun() + " '" + path.then(name) + "'";
+    }
+
+    String noun() {
+        return isParameter ? "parameter" : "field";
+    }
+
+    /** As {@code 'order.amount'} or {@code the value}. */
+    String place() {
+        String text = path.toString();
+        return text.isEmpty() ? "the value" : isParameter ? "the parameter '" + text + "'" : "'" + text + "'";
+    }
+
+    /** What the reader does not understand, as a clause. It has nothing of a stored value but names from the code. */
+    String problem() {
+        return switch (type) {
+            case ADDED, REQUIRED -> "it lacks " + field() + ", which this code requires";
+            case REMOVED, REJECTED -> "it has " + field() + ", which this code lacks";
+            case RENAMED -> "it has " + field() + ", and this code has " + quotedOthers() + " instead";
+            case RETYPED -> place() + " was stored as " + name + ", and does not fit " + others.get(0);
+            case UNKNOWN_CONSTANT -> place() + " has the constant " + name + ", which this code lacks";
+            case UNKNOWN_SUBTYPE -> place() + " has the subtype " + name + ", which this code lacks";
+        };
+    }
+
+    String quotedOthers() {
+        return others.stream().map(other -> "'" + other + "'").collect(Collectors.joining(" and "));
+    }
+
+    /** The change of the reader's code that lets it go on. */
+    String cure() {
+        String ignore = "annotate the " + (isParameter ? "method" : "class") + " with @JsonIgnoreProperties(\"" + name
+                + "\")";
+        return switch (type) {
+            case ADDED, REQUIRED -> "make the " + noun() + " optional, or give it a default";
+            case REMOVED, REJECTED -> "if the value is not needed, " + ignore;
+            case RENAMED ->
+                "if it was renamed, annotate the new " + noun() + " with @JsonAlias(\"" + name
+                        + "\"); if the value is not needed, " + ignore;
+            case RETYPED -> "keep the type " + name + ", and add a " + noun() + " with another name for the new type";
+            case UNKNOWN_CONSTANT -> "keep the constant, or annotate its successor with @JsonAlias(\"" + name + "\")";
+            case UNKNOWN_SUBTYPE -> "keep a subtype with that name";
+        };
+    }
+}

@@ -1,0 +1,85 @@
+package dev.inlay.internal.contract;
+
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
+import org.jspecify.annotations.Nullable;
+
+/** The {@link VersionReading}s of one entry, for one state of the history. Each is worked out once. Thread-safe. */
+final class Readings {
+
+    /** Stamps come from the store, so there may be any number. */
+    private static final int MAX_CACHED = 256;
+
+    private record Source(Slot slot, @Nullable String stamp) {}
+
+    private final ContractHistory history;
+    private final ContractEntry own;
+    private final List<ContractEntry> versions;
+    private final int ownIndex;
+    private final Map<Source, List<VersionReading>> cache = new ConcurrentHashMap<>();
+
+    Readings(ContractHistory history, ContractEntry own) {
+        this.history = history;
+        this.own = own;
+        this.versions = history.versionsOf(own);
+        this.ownIndex = indexOf(own.fingerprint());
+    }
+
+    boolean isOf(ContractHistory current) {
+        return history == current;
+    }
+
+    List<ContractEntry> versions() {
+        return versions;
+    }
+
+    /** For a stamp, that of its writer. Otherwise those of all versions that may have written something harmful, the newest first. */
+    List<VersionReading> of(Slot slot, @Nullable String stamp) {
+        Source source = new Source(slot, stamp);
+        List<VersionReading> known = cache.get(source);
+        if (known == null) {
+            known = stamp == null ? ofAll(slot) : List.of(ofStamp(slot, stamp));
+            if (cache.size() < MAX_CACHED) {
+                cache.put(source, known);
+            }
+        }
+        return known;
+    }
+
+    private List<VersionReading> ofAll(Slot slot) {
+        List<VersionReading> unsafe = new ArrayList<>();
+        for (int i = versions.size() - 1; i >= 0; i--) {
+            VersionReading reading = i == ownIndex ? null : ofVersion(slot, i);
+            if (reading != null && !reading.isSafe()) {
+                unsafe.add(reading);
+            }
+        }
+        return List.copyOf(unsafe);
+    }
+
+    private VersionReading ofStamp(Slot slot, String stamp) {
+        String fingerprint = Stamp.fingerprintOf(stamp);
+        int index = indexOf(fingerprint);
+        if (index >= 0) {
+            return ofVersion(slot, index);
+        }
+        ContractEntry writer = history.find(fingerprint);
+        return new VersionReading(List.of(writer == null ? Stamp.writerOf(stamp, own) : writer, own), slot, false);
+    }
+
+    private VersionReading ofVersion(Slot slot, int index) {
+        List<ContractEntry> steps =
+                new ArrayList<>(versions.subList(Math.min(index, ownIndex), Math.max(index, ownIndex) + 1));
+        if (index > ownIndex) {
+            Collections.reverse(steps);
+        }
+        return new VersionReading(steps, slot, index > ownIndex);
+    }
+
+    private int indexOf(String fingerprint) {
+        return versions.stream().map(ContractEntry::fingerprint).toList().indexOf(fingerprint);
+    }
+}

@@ -1,0 +1,142 @@
+package dev.inlay.internal.contract;
+
+import com.fasterxml.jackson.annotation.JsonAlias;
+import dev.inlay.codec.CodecException;
+import dev.inlay.codec.JsonCodec;
+import dev.inlay.codec.internal.CodecVariants;
+import dev.inlay.codec.internal.SealedTypes;
+import dev.inlay.codec.internal.Supertypes;
+import dev.inlay.codec.internal.TypeOutline;
+import java.lang.reflect.AnnotatedElement;
+import java.lang.reflect.Modifier;
+import java.lang.reflect.Type;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.concurrent.ConcurrentHashMap;
+
+/** Derives the {@link Shape} of a type from the application's mapper. Thread-safe. */
+final class Shapes {
+
+    /** Classes that refer to each other, as entities do, have exponentially many paths. Each level is cut off as a whole, to keep shapes stable. */
+    private static final int MAX_NODES = 500;
+
+    private static final int MAX_DEPTH = 12;
+
+    private final JsonCodec codec;
+    private final Map<Type, TypeOutline> outlines = new ConcurrentHashMap<>();
+    private final Map<Class<?>, Shape> enums = new ConcurrentHashMap<>();
+
+    Shapes(JsonCodec codec) {
+        this.codec = codec;
+    }
+
+    Shape of(Type type) {
+        for (int depth = MAX_DEPTH; ; depth--) {
+            Walk walk = new Walk();
+            Shape shape = walk.of(type, depth);
+            if (walk.nodes <= MAX_NODES || depth == 1) {
+                return shape;
+            }
+        }
+    }
+
+    static List<String> aliasesOf(AnnotatedElement element) {
+        JsonAlias alias = element.getAnnotation(JsonAlias.class);
+        return alias == null ? List.of() : List.of(alias.value());
+    }
+
+    private final class Walk {
+
+        private final Set<TypeOutline> enclosing = new HashSet<>();
+        private int nodes;
+
+        Shape of(Type type, int depth) {
+            TypeOutline outline = outlines.computeIfAbsent(type, Shapes.this::outline);
+            if (++nodes > MAX_NODES || depth < 0 || !enclosing.add(outline)) {
+                return Shape.ANY;
+            }
+            Shape shape = of(outline, depth - 1);
+            enclosing.remove(outline);
+            return shape;
+        }
+
+        private Shape of(TypeOutline outline, int depth) {
+            if (outline instanceof TypeOutline.Reference reference) {
+                return of(reference.content(), depth);
+            } else if (outline instanceof TypeOutline.Elements list) {
+                return new Shape.ListOf(of(list.element(), depth));
+            } else if (outline instanceof TypeOutline.Entries map) {
+                return new Shape.MapOf(of(map.key(), depth), of(map.value(), depth));
+            } else if (outline instanceof TypeOutline.Bean bean) {
+                return fields(bean, depth);
+            } else if (outline instanceof TypeOutline.Subtypes choice) {
+                Map<String, Shape> subtypes = new TreeMap<>();
+                choice.byName().forEach((name, subtype) -> subtypes.put(name, of(subtype, depth)));
+                return subtypes.isEmpty() ? Shape.ANY : new Shape.Choice(choice.property(), subtypes);
+            }
+            return leaf(((TypeOutline.Leaf) outline).type());
+        }
+
+        private Shape fields(TypeOutline.Bean bean, int depth) {
+            List<Shape.Field> fields = new ArrayList<>();
+            for (TypeOutline.Property property : bean.properties()) {
+                fields.add(new Shape.Field(
+                        property.name(),
+                        property.aliases().stream().sorted().toList(),
+                        of(property.type(), depth),
+                        property.isRequired()));
+            }
+            fields.sort(Comparator.comparing(Shape.Field::name));
+            return new Shape.Fields(
+                    List.copyOf(fields), Set.copyOf(bean.ignored()), bean.rejectsUnknown(), bean.converts());
+        }
+    }
+
+    private TypeOutline outline(Type type) {
+        TypeOutline outline;
+        try {
+            outline = CodecVariants.outline(codec, type);
+        } catch (RuntimeException | LinkageError unreadable) {
+            // The application gets that failure when it uses the type, which it may never do.
+            return TypeOutline.UNKNOWN;
+        }
+        if (outline instanceof TypeOutline.Leaf leaf
+                && leaf.type().isSealed()
+                && !leaf.type().isEnum()
+                && !Supertypes.isOfJdk(leaf.type())
+                && Modifier.isAbstract(leaf.type().getModifiers())) {
+            return new TypeOutline.Subtypes(SealedTypes.PROPERTY, SealedTypes.byName(leaf.type()));
+        }
+        return outline;
+    }
+
+    private Shape leaf(Class<?> type) {
+        if (type.isEnum() && !Supertypes.isOfJdk(type)) {
+            return enums.computeIfAbsent(type, this::constants);
+        }
+        return type.isPrimitive() || (Supertypes.isOfJdk(type) && type != Object.class)
+                ? new Shape.Scalar(type.getSimpleName())
+                : Shape.ANY;
+    }
+
+    private Shape constants(Class<?> type) {
+        Map<String, List<String>> aliases = new TreeMap<>();
+        try {
+            for (Object constant : type.getEnumConstants()) {
+                Object written = StoredJson.parse(codec.encode(constant, type));
+                if (written == null || !StoredJson.isScalar(written)) {
+                    return Shape.ANY;
+                }
+                aliases.put(written.toString(), aliasesOf(type.getField(((Enum<?>) constant).name())));
+            }
+        } catch (CodecException | NoSuchFieldException unwritable) {
+            return Shape.ANY;
+        }
+        return new Shape.Constants(aliases);
+    }
+}

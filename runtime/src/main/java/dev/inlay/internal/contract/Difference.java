@@ -36,6 +36,27 @@ record Difference(Type type, ValuePath path, String name, List<String> others, b
         return new Difference(other, path, name, List.of(), isParameter);
     }
 
+    /**
+     * A reader means to do without a field that it has removed, and to fill in one that it has added. An older reader means neither.
+     *
+     * @param isWriterNewer as after a rollback, or on an old instance during a deployment
+     */
+    boolean mayHarm(WorkKind kind, boolean isWriterNewer) {
+        return switch (type) {
+            case ADDED -> isWriterNewer && !kind.failsCalls();
+            case REMOVED -> isWriterNewer;
+            default -> true;
+        };
+    }
+
+    /** Whether this is a new field that one of these differences takes for the new name of another. */
+    boolean isSuccessorIn(List<Difference> all) {
+        return type == Type.ADDED
+                && all.stream()
+                        .anyMatch(other ->
+                                other.type == Type.RENAMED && other.path.equals(path) && other.others.contains(name));
+    }
+
     /** Whether both concern the same field. */
     boolean isAt(Difference other) {
         return name.equals(other.name) && path.toString().equals(other.path.toString());
@@ -59,7 +80,8 @@ record Difference(Type type, ValuePath path, String name, List<String> others, b
     /** What the reader does not understand, as a clause. It has nothing of a stored value but names from the code. */
     String problem() {
         return switch (type) {
-            case ADDED, REQUIRED -> "it lacks " + field() + ", which this code requires";
+            case ADDED -> "it lacks " + field() + ", for which this code would get null or zero";
+            case REQUIRED -> "it lacks " + field() + ", which this code requires";
             case REMOVED, REJECTED -> "it has " + field() + ", which this code lacks";
             case RENAMED -> "it has " + field() + ", and this code has " + quotedOthers() + " instead";
             case RETYPED -> place() + " was stored as " + name + ", and does not fit " + others.get(0);

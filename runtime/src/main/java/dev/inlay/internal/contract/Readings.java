@@ -50,9 +50,13 @@ final class Readings {
     }
 
     private List<VersionReading> ofAll(Slot slot) {
+        List<Difference> addedBefore = versions.subList(0, ownIndex).stream()
+                .flatMap(earlier -> slot.compare(earlier, own).stream())
+                .filter(difference -> difference.type() == Difference.Type.ADDED)
+                .toList();
         List<VersionReading> unsafe = new ArrayList<>();
         for (int i = versions.size() - 1; i >= 0; i--) {
-            VersionReading reading = i == ownIndex ? null : ofVersion(slot, i);
+            VersionReading reading = i == ownIndex ? null : ofVersion(slot, i, addedBefore);
             if (reading != null && !reading.isSafe()) {
                 unsafe.add(reading);
             }
@@ -64,19 +68,19 @@ final class Readings {
         String fingerprint = Stamp.fingerprintOf(stamp);
         int index = indexOf(fingerprint);
         if (index >= 0) {
-            return ofVersion(slot, index);
+            return ofVersion(slot, index, List.of());
         }
         ContractEntry writer = history.find(fingerprint);
-        return new VersionReading(List.of(writer == null ? Stamp.writerOf(stamp, own) : writer, own), slot, false);
+        return new VersionReading(List.of(writer == null ? Stamp.writerOf(stamp, own) : writer, own), slot, false, List.of());
     }
 
-    private VersionReading ofVersion(Slot slot, int index) {
+    private VersionReading ofVersion(Slot slot, int index, List<Difference> usual) {
         List<ContractEntry> steps =
                 new ArrayList<>(versions.subList(Math.min(index, ownIndex), Math.max(index, ownIndex) + 1));
         if (index > ownIndex) {
             Collections.reverse(steps);
         }
-        return new VersionReading(steps, slot, index > ownIndex);
+        return new VersionReading(steps, slot, index > ownIndex, usual);
     }
 
     private int indexOf(String fingerprint) {

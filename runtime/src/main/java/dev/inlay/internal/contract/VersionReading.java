@@ -13,7 +13,7 @@ final class VersionReading {
 
     /** In rising order. */
     enum Harm {
-        /** Something that a newer version has added does not arrive. */
+        /** A newer version has stored a field that this code drops, or has left out one that this code needs. */
         LOSS,
         /** The code would get another value than was stored. */
         WRONG_VALUE,
@@ -42,16 +42,22 @@ final class VersionReading {
     private final Shape written;
     private final List<Difference> differences;
 
-    /** @param steps the versions from the writer to the reader, including both */
-    VersionReading(List<ContractEntry> steps, Slot slot, boolean isNewer) {
+    /**
+     * @param steps the versions from the writer to the reader, including both
+     * @param usual the fields that earlier versions lack, too, so that their absence says nothing about the writer
+     */
+    VersionReading(List<ContractEntry> steps, Slot slot, boolean isNewer, List<Difference> usual) {
         this.writer = steps.get(0);
         this.reader = steps.get(steps.size() - 1);
         this.slot = slot;
         this.isNewer = isNewer;
         this.written = slot.written(writer, reader);
-        this.differences = slot.compare(writer, reader).stream()
+        List<Difference> all = slot.compare(writer, reader).stream()
                 .map(each -> each.type() == Type.RENAMED ? unlessRemovedAlone(each, steps, slot) : each)
-                .filter(each -> each.type() != Type.ADDED && (isNewer || each.type() != Type.REMOVED))
+                .toList();
+        this.differences = all.stream()
+                .filter(each -> each.mayHarm(reader.kind(), isNewer) && !each.isSuccessorIn(all))
+                .filter(each -> each.type() != Type.ADDED || usual.stream().noneMatch(each::isAt))
                 .toList();
     }
 
@@ -147,7 +153,7 @@ final class VersionReading {
     }
 
     private static boolean isReadableAsARule(Difference difference) {
-        return List.of(Type.REMOVED, Type.RENAMED, Type.RETYPED).contains(difference.type());
+        return List.of(Type.ADDED, Type.REMOVED, Type.RENAMED, Type.RETYPED).contains(difference.type());
     }
 
     /** Whether the value has what the difference concerns. */
@@ -175,12 +181,20 @@ final class VersionReading {
 
     private @Nullable Misfit misfit(Difference difference, @Nullable Object tree, @Nullable Object reread) {
         return switch (difference.type()) {
-            case ADDED, REQUIRED -> null;
+            case ADDED -> isAlwaysWritten(difference, reread) ? new Misfit(Harm.LOSS, difference) : null;
+            case REQUIRED -> null;
             case RENAMED -> hasMoved(difference, tree, reread) ? null : new Misfit(Harm.WRONG_VALUE, difference);
             case RETYPED -> isKept(difference, tree, reread) ? null : new Misfit(Harm.WRONG_VALUE, difference);
             case REMOVED, REJECTED, UNKNOWN_CONSTANT, UNKNOWN_SUBTYPE ->
                 isNewer ? new Misfit(Harm.LOSS, difference) : null;
         };
+    }
+
+    /** A mapper that leaves out nulls has perhaps written the value with this very version. */
+    private static boolean isAlwaysWritten(Difference added, @Nullable Object reread) {
+        return added.isParameter()
+                || added.path().ofReader().select(reread).stream()
+                        .allMatch(value -> value instanceof Map<?, ?> object && object.containsKey(added.name()));
     }
 
     /** A creator of the application may know the former name, or the codec may read two naming strategies. */

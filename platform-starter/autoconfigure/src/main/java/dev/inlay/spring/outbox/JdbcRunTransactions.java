@@ -5,6 +5,7 @@ import dev.inlay.time.BlockingCalls;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.Objects;
+import java.util.Set;
 import javax.sql.DataSource;
 import org.jspecify.annotations.Nullable;
 import org.springframework.dao.DataAccessException;
@@ -19,6 +20,9 @@ final class JdbcRunTransactions {
 
     /** PostgreSQL's state for a statement in a transaction that an earlier error has aborted. */
     private static final String ABORTED = "25P02";
+
+    /** MySQL's codes for a missing right on a table or a column, and for a read-only transaction. They undo only the statement. */
+    private static final Set<Integer> REFUSED = Set.of(1142, 1143, 1792);
 
     private final DataSource source;
     private final @Nullable Object entityManagerFactory;
@@ -62,8 +66,10 @@ final class JdbcRunTransactions {
         try {
             return BlockingCalls.await(claim.completeIn(caller), "a commit", "R2DBC");
         } catch (DataAccessException e) {
-            // The method has caught an error, such as a duplicate key, and is content that nothing commits.
-            if (e.getCause() instanceof SQLException cause && ABORTED.equals(cause.getSQLState())) {
+            // If it is aborted, the method has caught an error, such as a duplicate key, and is content that nothing
+            // commits.
+            if (e.getCause() instanceof SQLException cause
+                    && (ABORTED.equals(cause.getSQLState()) || REFUSED.contains(cause.getErrorCode()))) {
                 return null;
             }
             throw e;

@@ -36,7 +36,8 @@ final class TableAccess {
     /** At the level serializable, the results of different jobs would conflict, because the planner may scan the table. */
     private static final String FOR_RESULTS =
             " and has_table_privilege(c.oid, 'select') and has_table_privilege(c.oid, 'update')"
-                    + " and has_table_privilege(c.oid, 'delete') and current_setting('transaction_isolation') <> 'serializable'";
+                    + " and has_table_privilege(c.oid, 'delete') and current_setting('transaction_isolation') <> 'serializable'"
+                    + " and current_setting('transaction_read_only') = 'off'";
 
     private final JobScope scope;
     private final String condition;

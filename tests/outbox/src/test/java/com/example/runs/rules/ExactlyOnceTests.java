@@ -206,6 +206,24 @@ class ExactlyOnceTests {
     }
 
     @Test
+    void aMethodSucceedsIfItsConnectionsAreReadOnly(@TempDir Path home) {
+        String url = Postgres.newDatabase();
+        JdbcTemplate admin = new JdbcTemplate(new DriverManagerDataSource(url));
+        admin.execute("CREATE USER reader SUPERUSER");
+        String cluster = "inlay.cluster.metadata.connectionString=" + url.substring("jdbc:".length());
+        try (HikariDataSource own = Instance.pool(url.replace("user=postgres", "user=reader"), 4);
+                Instance other = Instance.start(Studio.class, Access.JDBC, own, home, "short=1s", cluster)) {
+            admin.execute("ALTER USER reader SET default_transaction_read_only = on");
+            own.getHikariPoolMXBean().softEvictConnections();
+            Script script = Script.of((id, run) -> other.notes().query("SELECT 1"));
+
+            script.complete(other, Chores::transactional);
+
+            assertThat(script.runs()).hasValue(1);
+        }
+    }
+
+    @Test
     void aReadOnlyMethodSucceeds() {
         Script script = Script.of((id, run) -> app.notes().query("SELECT 1"));
         script.complete(app, Chores::readOnly);

@@ -153,6 +153,33 @@ class RunDatabaseTests {
         assertThat(script.complete(app, Chores::transactional)).containsExactly(2);
     }
 
+    @ParameterizedTest
+    @EnumSource
+    void aTransactionThatMayNotChangeTheJobsStillCommits(MySqlServer.Vendor vendor) {
+        MySqlServer server = MySqlServer.shared(vendor);
+        String database = server.createDatabase();
+        server.execute("CREATE USER clerk@'%' IDENTIFIED BY '" + MySqlServer.PASSWORD + "'");
+        server.execute("GRANT SELECT, INSERT, CREATE, ALTER, INDEX ON " + database + ".* TO clerk@'%'");
+        String cluster = "inlay.cluster.metadata.connectionString=" + MySqlServer.dsn(server.port()) + database;
+        try (HikariDataSource own = Instance.pool(server.jdbcUrl(database).replace("user=shop", "user=clerk"), 4);
+                Instance app = Instance.start(Studio.class, Access.JDBC, own, home, "short=1s", cluster)) {
+            Script writing = Script.of((id, run) -> app.notes().add(id, run));
+
+            assertThat(writing.complete(app, Chores::transactional)).containsExactly(1);
+        }
+    }
+
+    @ParameterizedTest
+    @EnumSource(names = {"MARIADB_JDBC", "MYSQL_JDBC"})
+    void aMethodSucceedsIfItsConnectionIsReadOnly(Setup setup) {
+        Instance app = setup.app();
+        Script script = Script.of((id, run) -> app.bean(JdbcTemplate.class).execute("START TRANSACTION READ ONLY"));
+
+        script.complete(app, Chores::transactional);
+
+        assertThat(script.runs()).hasValue(1);
+    }
+
     /** Gives the claim to a member that has ended since. The name of a queue ends with the number of its member. */
     private static void takeOver(Instance app, String task) {
         assertThat(app.bean(JdbcTemplate.class)

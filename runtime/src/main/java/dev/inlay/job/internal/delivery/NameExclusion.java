@@ -1,13 +1,18 @@
 package dev.inlay.job.internal.delivery;
 
+import dev.inlay.error.ErrorMessages;
+import dev.inlay.internal.concurrent.RateLimit;
 import dev.inlay.internal.schedule.TriggerRule;
 import dev.inlay.internal.text.Sha256;
 import dev.inlay.job.internal.store.JobStore;
 import dev.inlay.job.internal.store.KeyRange;
 import dev.inlay.job.internal.store.SchedulerDocuments;
+import dev.inlay.job.internal.store.StoreException;
 import dev.inlay.job.internal.trigger.JobKeys;
 import dev.inlay.job.internal.trigger.TaskNames;
 import dev.inlay.job.internal.trigger.Trigger;
+import dev.inlay.time.TimeSource;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
@@ -40,6 +45,7 @@ final class NameExclusion {
     private final LoopThread thread;
     private final Consumer<List<Delivery>> send;
     private final BiConsumer<Delivery, Boolean> defer;
+    private final RateLimit errors;
     private final Map<String, Delivery> holders = new HashMap<>();
 
     /** The next delivery of a name that runs here waits for its end, instead of polling the store. */
@@ -61,12 +67,14 @@ final class NameExclusion {
             Dispatcher dispatcher,
             LoopThread thread,
             Consumer<List<Delivery>> send,
-            BiConsumer<Delivery, Boolean> defer) {
+            BiConsumer<Delivery, Boolean> defer,
+            TimeSource time) {
         this.store = store;
         this.dispatcher = dispatcher;
         this.thread = thread;
         this.send = send;
         this.defer = defer;
+        this.errors = new RateLimit(Duration.ofMinutes(1), time);
     }
 
     /** An actor runs its reminders in turn, and a task without a key has a name of its own. */
@@ -157,9 +165,21 @@ final class NameExclusion {
         } else {
             renewalsSinceWrite = 0;
             thread.read(
-                    writeOwn().then(batch.isEmpty() ? Mono.just(Set.of()) : readOthers(self, replicas)),
+                    writeOwn()
+                            .then(batch.isEmpty() ? Mono.just(Set.of()) : readOthers(self, replicas))
+                            .onErrorResume(
+                                    error -> !(error instanceof StoreException),
+                                    error -> allTaken(batch.keySet(), error)),
                     (Set<String> taken) -> confirm(batch, taken));
         }
+    }
+
+    /** A list that cannot be read may have any name. Without an answer, no later delivery would be confirmed either. */
+    private Mono<Set<String>> allTaken(Set<String> names, Throwable error) {
+        if (errors.tryAcquire()) {
+            LoopThread.LOG.error("Named jobs wait until the running ones can be read: {}", ErrorMessages.of(error));
+        }
+        return Mono.just(names);
     }
 
     private void confirm(Map<String, Delivery> batch, Set<String> taken) {

@@ -91,7 +91,7 @@ public final class TriggerLoop {
                 store, dispatcher, lostClaims, parked, alarm, thread, time, claimed -> dispatch(claimed, ""));
         this.outboxes = new Outboxes(store, dispatcher, thread, sentBytes, this::drop);
         this.results = new TriggerResults(store, times, listener, lostClaims, alarm, thread, time, this::afterChange);
-        this.names = new NameExclusion(store, dispatcher, thread, outboxes::sendAll, this::deferOverlap);
+        this.names = new NameExclusion(store, dispatcher, thread, outboxes::sendAll, this::deferOverlap, time);
     }
 
     /** The stream of an application. */

@@ -50,6 +50,16 @@ final class ScheduledInvoker implements MethodInvoker {
     }
 
     @Override
+    public int currentCapacity() {
+        return invoker.currentCapacity();
+    }
+
+    @Override
+    public void onCapacityChange(Runnable listener) {
+        invoker.onCapacityChange(listener);
+    }
+
+    @Override
     public <T> Mono<T> admit(int priority, Mono<T> work) {
         return invoker.admit(priority, work);
     }

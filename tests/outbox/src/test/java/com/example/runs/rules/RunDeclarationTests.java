@@ -9,8 +9,10 @@ import com.example.runs.Access;
 import com.example.runs.Instance;
 import com.example.runs.Postgres;
 import com.zaxxer.hikari.HikariDataSource;
+import dev.inlay.InlayRuntime;
 import dev.inlay.actor.ActorClient;
 import dev.inlay.actor.ActorKey;
+import dev.inlay.job.internal.run.JobRegistry;
 import dev.inlay.workflow.ActivityContext;
 import dev.inlay.workflow.WorkflowStatus;
 import io.micrometer.observation.Observation;
@@ -102,6 +104,18 @@ class RunDeclarationTests {
         app.bean(ActorClient.class).blocking().invoke(new ActorKey("Alarm", script.id()), "set", null, String.class);
 
         eventually(() -> assertThat(script.runs()).hasValue(1));
+    }
+
+    @Test
+    void aScheduledMethodClaimsOnlyTheTasksThatThePoolHasRoomFor() {
+        JobRegistry jobs = app.bean(InlayRuntime.class).client(JobRegistry.class);
+
+        assertThat(jobs.handlerOf("Chores.digest")
+                        .method()
+                        .definition()
+                        .invoker()
+                        .currentCapacity())
+                .isLessThan(pool.getMaximumPoolSize());
     }
 
     @Test

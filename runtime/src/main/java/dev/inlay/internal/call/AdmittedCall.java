@@ -111,7 +111,8 @@ public final class AdmittedCall {
             try {
                 BlockingCalls.await(granted, "a transaction", "R2DBC");
             } catch (RuntimeException interrupted) {
-                admission.release(this, false);
+                // Spring reports no end of a transaction that has not begun.
+                afterTransaction(begun);
                 throw interrupted;
             } finally {
                 setPaused(false);

@@ -1,6 +1,7 @@
 package dev.inlay.internal.call;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import dev.inlay.time.TimeSource;
@@ -153,6 +154,26 @@ class WorkAdmissionTests {
         assertThat(methodCalls.currentLimit()).isEqualTo(5);
         admission.release(first, true);
         assertThat(later).map(each -> each.hasPlace).containsExactly(true, true, true, true, false);
+    }
+
+    @Test
+    void a_transaction_that_was_interrupted_before_it_began_does_not_make_the_next_one_nested() {
+        AdmittedCall holder = call(method(share, true), 0);
+        MethodCalls methodCalls = method(null, true);
+        AdmittedCall stopped = call(methodCalls, 0);
+        Thread.currentThread().interrupt();
+        try {
+            assertThatThrownBy(() -> stopped.beforeTransaction(share, "work"))
+                    .hasCauseInstanceOf(InterruptedException.class);
+        } finally {
+            Thread.interrupted();
+        }
+        admission.release(holder, true);
+
+        stopped.beforeTransaction(share, "failure");
+
+        assertThat(methodCalls.connectionsPerCall).isOne();
+        assertThat(share.held).isOne();
     }
 
     @Test

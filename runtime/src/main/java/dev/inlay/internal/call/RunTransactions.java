@@ -67,7 +67,12 @@ public final class RunTransactions {
 
     /** @param name Spring names a transaction after its method. That of the run itself records no failure, even if it begins late */
     public void beforeBegin(Object transaction, String name) {
-        open.put(transaction, new Open(run.stopOrder() != null && !name.endsWith(run.name())));
+        open.put(transaction, new Open(run.stopOrder() != null && !isOwn(name)));
+    }
+
+    /** The name of the run lacks the package, and the classes around a nested one. */
+    private boolean isOwn(String name) {
+        return name.endsWith("." + run.name()) || name.endsWith("$" + run.name()) || name.equals(run.name());
     }
 
     /** Null if it has not begun in this run. */
@@ -86,6 +91,8 @@ public final class RunTransactions {
     public void checkCommit(Open transaction) {
         RunStop stop = run.stopOrder();
         if (stop != null && isVetoed(transaction, stop)) {
+            // Spring does not announce the rollback that follows, and a cancellation must not hit it.
+            transaction.setCancellation(null);
             throw new CancellationException("the transaction is rolled back, because " + run.name() + " was stopped: "
                     + stop.reason().getMessage());
         }

@@ -137,6 +137,33 @@ class SupervisedRunTests {
     }
 
     @Test
+    void a_service_whose_name_ends_like_that_of_the_stopped_method_records_its_failure() {
+        RunTransactions transactions = run.transactions();
+        run.stop(timeout);
+        transactions.beforeBegin("service", "shop.FailedMails.send");
+        transactions.beforeBegin("own", "shop.Shop$Mails.send");
+
+        transactions.checkCommit(transactions.find("service"));
+        assertThatThrownBy(() -> transactions.checkCommit(transactions.find("own")))
+                .hasMessageContaining("rolled back");
+    }
+
+    @Test
+    void the_rollback_after_a_veto_is_not_cancelled() {
+        RunTransactions transactions = run.transactions();
+        transactions.beforeBegin("open", "shop.Ledger.book");
+        transactions.find("open").setCancellation(() -> seen.add("cancelled"));
+        run.stop(timeout);
+        transactions.cancelStatements(timeout);
+
+        assertThatThrownBy(() -> transactions.checkCommit(transactions.find("open")))
+                .hasMessageContaining("rolled back");
+        transactions.cancelStatements(timeout);
+
+        assertThat(seen).containsExactly("cancelled");
+    }
+
+    @Test
     void a_method_that_ignores_its_interrupt_is_reported_with_its_stack_after_ten_seconds() {
         try (LogLines lines = new LogLines(RunSupervisor.class)) {
             call(ReturnStyle.VALUE, () -> {

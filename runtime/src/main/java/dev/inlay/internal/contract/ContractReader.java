@@ -66,6 +66,19 @@ public final class ContractReader {
         return whenKnown(stamp, () -> argumentsNow(stamp, stored));
     }
 
+    /** How many arguments a call with this stamp has, for a format that does not tell. That of this code if the stamp names no parameters. */
+    public int argumentCount(String stamp) {
+        int listed = Stamp.parameterCount(stamp);
+        return listed > 0 ? listed : declaration.parameters().size();
+    }
+
+    /** Whether {@link #arguments} would succeed. Lists no wait, for a caller that has other code to try. */
+    public Mono<Boolean> understands(String stamp, List<byte[]> stored) {
+        Slot slot = Slot.NAMED_ARGUMENTS;
+        return whenKnown(
+                stamp, () -> reasonToWait(readings().of(slot, stamp), slot, stored, declaration.parameters()) == null);
+    }
+
     /** As {@link #arguments}, for the result or the one value of the declaration. */
     public Mono<Void> value(@Nullable String stamp, byte[] json) {
         return whenKnown(stamp, () -> {
@@ -134,8 +147,17 @@ public final class ContractReader {
         return current;
     }
 
-    /** Of several reasons to wait, one for which a drop is not the only harm is reported. */
     private void check(List<VersionReading> candidates, Slot slot, List<byte[]> stored, List<Type> types) {
+        NotUnderstoodException found = reasonToWait(candidates, slot, stored, types);
+        if (found != null) {
+            contracts.reports().waits(entry(), found);
+            throw found;
+        }
+    }
+
+    /** Of several, one for which a drop is not the only harm. */
+    private @Nullable NotUnderstoodException reasonToWait(
+            List<VersionReading> candidates, Slot slot, List<byte[]> stored, List<Type> types) {
         NotUnderstoodException found = null;
         for (VersionReading reading : candidates) {
             Misfit misfit = reading.check(stored, values -> roundTrip(values, types));
@@ -144,10 +166,7 @@ public final class ContractReader {
                 found = wait;
             }
         }
-        if (found != null) {
-            contracts.reports().waits(entry(), found);
-            throw found;
-        }
+        return found;
     }
 
     private @Nullable List<byte[]> roundTrip(List<byte[]> values, List<Type> types) {
@@ -190,8 +209,7 @@ public final class ContractReader {
 
     private boolean hasPeerFor(ContractEntry writer, Slot slot) {
         return Objects.requireNonNull(readings).versions().stream()
-                .filter(version ->
-                        !version.fingerprint().equals(entry().fingerprint()) && contracts.isRunning(version))
+                .filter(version -> !version.fingerprint().equals(entry().fingerprint()) && contracts.isRunning(version))
                 .anyMatch(version -> slot.compare(writer, version).stream()
                         .allMatch(difference -> difference.type() == Difference.Type.ADDED));
     }

@@ -12,8 +12,8 @@ final class Stamp {
     static String of(ContractEntry entry) {
         List<String> names = entry.parameters().names();
         // Kotlin allows almost any character in a name, and a stamp must need no escapes.
-        boolean canList = !names.isEmpty()
-                && names.stream().flatMapToInt(String::chars).allMatch(Stamp::isPlain);
+        boolean canList =
+                !names.isEmpty() && names.stream().flatMapToInt(String::chars).allMatch(Stamp::isPlain);
         return canList ? entry.fingerprint() + ":" + String.join(",", names) : entry.fingerprint();
     }
 
@@ -24,6 +24,11 @@ final class Stamp {
     static String fingerprintOf(String stamp) {
         int end = stamp.indexOf(':');
         return end < 0 ? stamp : stamp.substring(0, end);
+    }
+
+    /** Zero if the stamp lists none. */
+    static int parameterCount(String stamp) {
+        return (int) stamp.chars().filter(each -> each == ':' || each == ',').count();
     }
 
     /** What is known of a writer that the history lacks. */

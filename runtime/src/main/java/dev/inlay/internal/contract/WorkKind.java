@@ -14,7 +14,9 @@ public enum WorkKind {
     WORKFLOW,
     SIGNAL,
     UPDATE,
-    ACTIVITY;
+    ACTIVITY,
+    /** A type that a workflow passes to {@code WorkflowContext.once}. */
+    WORKFLOW_VALUE;
 
     /** One word, as {@code actor-state}. */
     public String label() {

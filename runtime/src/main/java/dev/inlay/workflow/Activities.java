@@ -38,6 +38,14 @@ public @interface Activities {
     String value() default "";
 
     /**
+     * The prefixes that the activities had before a rename, such as the former simple name of the type. Stored calls
+     * with one of these prefixes run on this bean, and replays accept them.
+     *
+     * @return the former prefixes
+     */
+    String[] formerNames() default {};
+
+    /**
      * On an interface, the application that runs the activities. That application can be written in any language.
      *
      * @return the app id (the name) of that application, or an empty string for this application

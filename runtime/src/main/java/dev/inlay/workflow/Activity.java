@@ -10,8 +10,8 @@ import java.lang.annotation.Target;
  * Configures the retries, the timeouts and the name of one method of an {@link Activities @Activities} type. The
  * annotation is optional: a method without it has the defaults.
  *
- * <p>Durations are written as {@code 30s} or {@code 1h30m}. You can change every attribute except the name while
- * workflows are running.
+ * <p>Durations are written as {@code 30s} or {@code 1h30m}. You can change every attribute while workflows are
+ * running, but a new name needs {@link #formerNames}.
  */
 @Documented
 @Target(ElementType.METHOD)
@@ -25,12 +25,20 @@ public @interface Activity {
     int UNLIMITED = Integer.MAX_VALUE;
 
     /**
-     * The complete name of the activity, which histories store. Set it before you rename the method or its class, or to
-     * call an activity that is written in another language.
+     * The complete name of the activity, which histories store. Set it so that you can rename the method or its class, or
+     * to call an activity that is written in another language.
      *
      * @return the name, or an empty string for {@link Activities#value}, a dot and the name of the method
      */
     String value() default "";
+
+    /**
+     * The complete names that the activity had before it was renamed or moved, such as {@code Stock.reserve}. Stored
+     * calls with one of these names run this method, and replays accept them.
+     *
+     * @return the former names
+     */
+    String[] formerNames() default {};
 
     /**
      * The maximum number of attempts, including the first. After the last one, the workflow gets an

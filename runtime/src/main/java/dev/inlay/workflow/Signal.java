@@ -27,4 +27,11 @@ public @interface Signal {
      * @return the name, or an empty string for the name of the method
      */
     String value() default "";
+
+    /**
+     * The names that the signal had before a rename. Stored and new signals with one of them reach this method.
+     *
+     * @return the former names
+     */
+    String[] formerNames() default {};
 }

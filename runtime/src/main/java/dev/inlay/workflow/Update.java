@@ -26,4 +26,11 @@ public @interface Update {
      * @return the name, or an empty string for the name of the method
      */
     String value() default "";
+
+    /**
+     * The names that the update had before a rename. Stored and new updates with one of them reach this method.
+     *
+     * @return the former names
+     */
+    String[] formerNames() default {};
 }

@@ -42,8 +42,17 @@ public @interface Workflow {
     String value() default "";
 
     /**
-     * The version of this class among the classes that have the same name. A new workflow gets the highest version, and
-     * keeps it until it ends or continues as new. For a small change, use {@link WorkflowContext#patched} instead.
+     * The names that the workflow had before a rename. Runs that were started under one of them continue on this class
+     * or on its other versions, and keep their stored name, also when they continue as new.
+     *
+     * @return the former names
+     */
+    String[] formerNames() default {};
+
+    /**
+     * The version of this class among the classes that have the same name. A new workflow gets the highest version that
+     * can read its input, and never a lower one than its start has named. It keeps that version until it ends or
+     * continues as new. For a small change, use {@link WorkflowContext#patched} instead.
      *
      * @return the version
      */

@@ -56,13 +56,14 @@ public class WorkflowFailure extends RuntimeException {
     }
 
     /**
-     * Tests the class of the exception that was originally thrown.
+     * Tests the class of the exception that was originally thrown. In workflow code, a replay gets the first answer
+     * again, even if the class has been renamed. A comparison of {@link #type()} has no such guarantee.
      *
      * @param exception the class to test for
      * @return whether {@link #type()} names that class, or a subclass of it that is on the class path of this
      *     application
      */
     public boolean is(Class<? extends Throwable> exception) {
-        return Failures.isOfType(type(), exception);
+        return Failures.is(type(), exception);
     }
 }

@@ -31,7 +31,7 @@ public record Activity(
     }
 
     /** That of the workflow. */
-    String appId() {
+    public String appId() {
         return task.getRouter().getSourceAppID();
     }
 }

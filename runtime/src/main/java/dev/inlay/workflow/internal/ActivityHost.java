@@ -39,6 +39,7 @@ final class ActivityHost implements ActorHosts.Streaming {
     private final Messenger messenger;
     private final Reminders reminders;
     private final LocalActivities activities;
+    private final ActivityForwarding forwarding;
     private final Workers workers;
     private final TimeSource time;
 
@@ -49,6 +50,7 @@ final class ActivityHost implements ActorHosts.Streaming {
             Messenger messenger,
             Reminders reminders,
             LocalActivities activities,
+            ActivityForwarding forwarding,
             ActivityLeases leases,
             Workers workers,
             TimeSource time) {
@@ -57,6 +59,7 @@ final class ActivityHost implements ActorHosts.Streaming {
         this.messenger = messenger;
         this.reminders = reminders;
         this.activities = activities;
+        this.forwarding = forwarding;
         this.time = time;
     }
 
@@ -71,9 +74,11 @@ final class ActivityHost implements ActorHosts.Streaming {
 
     @Override
     public Flux<InvokeResponse> stream(ActorKey actor, InvokeRequest request) {
-        return request.method().equals(PermitHost.HOLD)
-                ? leases.grant(actor)
-                : Flux.error(new ActorMethodNotFoundException(actor, request.method()));
+        return switch (request.method()) {
+            case PermitHost.HOLD -> leases.grant(actor);
+            case Protocol.RUN_ATTEMPT -> forwarding.serve(request).flux();
+            default -> Flux.error(new ActorMethodNotFoundException(actor, request.method()));
+        };
     }
 
     @Override

@@ -41,6 +41,9 @@ final class ClientEvents {
             if (request.hasInput()) {
                 start.setInput(request.getInput());
             }
+            if (request.hasInlayRunCall()) {
+                start.getInlayNotesBuilder().setRunCall(request.getInlayRunCall());
+            }
             if (request.hasScheduledStartTimestamp()) {
                 start.setScheduledStartTimestamp(request.getScheduledStartTimestamp());
             }

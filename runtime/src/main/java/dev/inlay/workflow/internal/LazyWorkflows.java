@@ -8,6 +8,7 @@ import dev.inlay.block.BlockInstance;
 import dev.inlay.error.CommonError;
 import dev.inlay.error.InlayException;
 import dev.inlay.internal.call.StoredContext;
+import dev.inlay.internal.contract.Contracts;
 import dev.inlay.workflow.internal.core.QueueRoute;
 import dev.inlay.workflow.internal.core.Run;
 import java.time.Duration;
@@ -114,6 +115,10 @@ public final class LazyWorkflows implements BlockInstance<WorkflowBlock.Manifest
 
     public StoredContext storedContext() {
         return Objects.requireNonNullElse(stored, StoredContext.NONE);
+    }
+
+    public synchronized Contracts contracts() {
+        return Objects.requireNonNull(blocks).client(Contracts.class);
     }
 
     public BlockContext context() {

@@ -28,6 +28,9 @@ final class Protocol {
     static final String CHECK_STOPS = "InlayCheckStops";
     static final String REPORT_ACTIVITIES = "InlayReportActivities";
 
+    /** A stream with the response of one attempt: see {@link ActivityForwarding}. */
+    static final String RUN_ATTEMPT = "InlayRunAttempt";
+
     /** In the failure of daprd for one of Inlay's methods. */
     static final String NO_SUCH_METHOD = "no such method";
 

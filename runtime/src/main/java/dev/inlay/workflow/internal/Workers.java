@@ -6,7 +6,6 @@ import dev.inlay.protocol.internal.workflow.ActivityResponse;
 import dev.inlay.protocol.internal.workflow.TaskScheduledEvent;
 import dev.inlay.protocol.internal.workflow.WorkflowResponse;
 import dev.inlay.workflow.internal.core.Run;
-import dev.inlay.workflow.internal.core.StuckException;
 import dev.inlay.workflow.internal.core.StuckReason;
 import dev.inlay.workflow.internal.core.WorkflowTask;
 import java.util.function.Predicate;
@@ -71,7 +70,7 @@ final class Workers implements Worker {
         } else if (own == null || streams.count() > 0) {
             return streams;
         }
-        throw new StuckException(
+        throw new CannotRunException(
                 StuckReason.UNKNOWN_NAME,
                 "this instance has no " + missing
                         + ", and no worker of an SDK (cure: deploy one, or terminate the workflow)");

@@ -33,6 +33,7 @@ public final class WorkflowEngine {
     private final StalledWorkflowSweep stalled;
     private final Workers workers;
     private final LocalActivities activities;
+    private final ActivityForwarding forwarding;
     private final AttemptStops stops;
     private final WorkflowHost workflows;
     private final Hosting hosting;
@@ -74,8 +75,9 @@ public final class WorkflowEngine {
         WorkflowAccess access = new WorkflowAccess(
                 context.app(), policies, actor -> InstanceStore.peek(actor, actors), observer.listener());
         this.stops = new AttemptStops(worker, workers, messenger, this::findActive, actors::areShared, time);
+        this.forwarding = new ActivityForwarding(stops, workers, actors, types, time);
         this.activities = new LocalActivities(
-                stops, messenger, this::findActive, stuck, LimitedWorker.activitySlots(settings), time);
+                forwarding, messenger, this::findActive, stuck, LimitedWorker.activitySlots(settings), time);
         this.queues = new Queues(queueRoutes, types, messenger, time);
         ActivityLeases leases = new ActivityLeases(actors, time);
         SideEffectExecutor executor = new SideEffectExecutor(
@@ -112,9 +114,10 @@ public final class WorkflowEngine {
                 leases,
                 this::workflowLeft,
                 this::client);
+        ActorHost activityHost = new ActivityHost(messenger, reminders, activities, forwarding, leases, workers, time);
         Map<String, ActorHost> hosts = new HashMap<>(Map.of(
                 types.workflows(""), workflows,
-                types.activities(""), new ActivityHost(messenger, reminders, activities, leases, workers, time),
+                types.activities(""), activityHost,
                 types.retention(), new RetentionHost(messenger)));
         if (!settings.globalLimits().equals(GlobalLimits.NONE)) {
             hosts.put(types.permits(), new PermitHost(actors, time));
@@ -219,6 +222,7 @@ public final class WorkflowEngine {
 
     private void beginStop() {
         isStopping = true;
+        forwarding.drain();
         stuck.close();
         stalled.close();
     }

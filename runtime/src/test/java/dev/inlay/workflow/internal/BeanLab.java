@@ -30,16 +30,20 @@ import java.lang.reflect.InvocationHandler;
 import java.lang.reflect.Proxy;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Supplier;
+import java.util.stream.IntStream;
+import org.awaitility.Awaitility;
 import reactor.core.publisher.Mono;
 import reactor.core.scheduler.Schedulers;
 import reactor.util.retry.Retry;
@@ -75,7 +79,14 @@ final class BeanLab implements AutoCloseable {
     StopPolicy stops = new StopPolicy(null, null);
     Duration stepTime = Duration.ZERO;
 
+    boolean isStrict;
+
     private List<Class<?>> classes = List.of(Scripted.class);
+
+    /** By the numbers of the instances. A build takes the place of the classes and of the shop. */
+    private final Map<Integer, CompiledCode> builds = new HashMap<>();
+
+    private final Map<Integer, BeanWorkflows> hosts = new HashMap<>();
 
     @Activities("Shop")
     interface Shop {
@@ -193,6 +204,46 @@ final class BeanLab implements AutoCloseable {
         lab.killAll();
     }
 
+    void deploy(CompiledCode build) {
+        IntStream.range(0, lab.instances.size()).forEach(number -> builds.put(number, build));
+        lab.killAll();
+    }
+
+    void deployOn(int number, CompiledCode build) {
+        builds.put(number, build);
+        lab.kill(number);
+    }
+
+    /** The calls that the build of an instance makes through one of its interfaces. */
+    CompiledCode.Calls calls(int number, String workflowInterface) {
+        return builds.get(number).calls(clientOf(number), workflowInterface);
+    }
+
+    /** An id that this instance hosts. */
+    String idOn(int number, String prefix) {
+        return IntStream.iterate(0, count -> count + 1)
+                .mapToObj(count -> prefix + count)
+                .filter(id -> lab.instances.get(0).placement.owner(id) == number)
+                .findFirst()
+                .orElseThrow();
+    }
+
+    <T> T send(Mono<T> call) {
+        T result = lab.result(call);
+        lab.pass(Duration.ofMillis(200));
+        return result;
+    }
+
+    /** A query runs on a thread for which the lab does not wait. */
+    <T> T query(Mono<T> call) {
+        CompletableFuture<T> result = call.toFuture();
+        Awaitility.await().pollInSameThread().pollInterval(Duration.ofMillis(1)).until(() -> {
+            lab.pass(Duration.ofMillis(10));
+            return result.isDone();
+        });
+        return result.join();
+    }
+
     private EmbeddedWorker worker(LabInstance instance) {
         Shop shop = new Shop() {
             @Override
@@ -226,14 +277,23 @@ final class BeanLab implements AutoCloseable {
                 return echo(text);
             }
         };
-        EmbeddedWorker worker = new BeanWorkflows(instance.workflows, INTERFACES, threads)
+        int number = lab.instances.indexOf(instance);
+        CompiledCode build = builds.get(number);
+        instance.contracts.setStrict(isStrict);
+        hosts.put(number, new BeanWorkflows(instance.workflows, INTERFACES, threads));
+        EmbeddedWorker worker = hosts.get(number)
                 .worker(
-                        classes,
-                        List.of(new ActivityBean(Shop.class, shop, method -> null)),
+                        build == null ? classes : build.workflows(),
+                        build == null
+                                ? List.of(new ActivityBean(Shop.class, shop, method -> null))
+                                : build.beans(calls, Mono.delay(Duration.ofMinutes(1), lab.clock)),
                         queues,
                         Schedulers.immediate(),
                         stops,
                         null);
+        // The others would read the history later and on another thread, for which the lab does not wait.
+        instance.contracts.publish().block();
+        lab.instances.forEach(each -> each.contracts.publish().block());
         return new OnOneThread(worker, instance.network, () -> Mono.delay(stepTime, lab.clock));
     }
 
@@ -294,11 +354,11 @@ final class BeanLab implements AutoCloseable {
     }
 
     WorkflowClient clientWith(WorkflowOutbox outbox) {
-        return new BeanWorkflows(lab.instances.get(0).workflows, INTERFACES, threads).client(outbox);
+        return hosts.get(0).client(outbox);
     }
 
     private WorkflowClient clientOf(int number) {
-        return new BeanWorkflows(lab.instances.get(number).workflows, INTERFACES, threads).client(null);
+        return hosts.get(number).client(null);
     }
 
     /** As a user does whose call has failed, because the instance has died. */

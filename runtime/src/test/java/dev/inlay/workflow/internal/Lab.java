@@ -57,6 +57,7 @@ final class Lab {
     final Random random;
     final LabStore store = new LabStore();
     final LabIndex index = new LabIndex();
+    final LabContractStore contracts = new LabContractStore();
     final LabScheduler scheduler = new LabScheduler(clock, this::deliver);
     final Map<String, Flow.Code> workflows = new HashMap<>();
     final List<LabInstance> instances = new ArrayList<>();

@@ -15,6 +15,7 @@ import dev.inlay.component.ComponentMetadata;
 import dev.inlay.component.ComponentStatus;
 import dev.inlay.component.ResourceValueResolver;
 import dev.inlay.health.Readiness;
+import dev.inlay.internal.contract.Contracts;
 import dev.inlay.peer.OutgoingActorCalls;
 import dev.inlay.peer.PeerAddress;
 import dev.inlay.protocol.internal.workflow.WorkItem;
@@ -22,10 +23,12 @@ import dev.inlay.protocol.internal.workflow.WorkflowResponse;
 import dev.inlay.resiliency.ResiliencyPolicies;
 import dev.inlay.scheduler.JobHandler;
 import dev.inlay.state.StateStore;
+import dev.inlay.time.TimeSource;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.stream.Stream;
 import reactor.core.Disposable;
 import reactor.core.Disposables;
 import reactor.core.publisher.Mono;
@@ -37,6 +40,7 @@ final class LabInstance implements BlockClients, ComponentLookup, ComponentHandl
     final LabPlacement placement;
     final LazyWorkflows workflows;
     final WorkflowEngine engine;
+    final Contracts contracts;
     JobHandler reminders;
 
     private final Lab lab;
@@ -48,6 +52,7 @@ final class LabInstance implements BlockClients, ComponentLookup, ComponentHandl
         this.lab = lab;
         this.network = network;
         this.placement = placement;
+        this.contracts = new Contracts(lab.contracts, JsonCodec.standard(), TimeSource.system());
         this.store = lab.store.through(network);
         this.indexedStore = lab.index.addTo(store, network);
         BlockContext context = new BlockContext(
@@ -107,7 +112,7 @@ final class LabInstance implements BlockClients, ComponentLookup, ComponentHandl
 
     @Override
     public <T> T client(Class<T> type) {
-        return actors.clients().stream()
+        return Stream.concat(actors.clients().stream(), Stream.of(contracts))
                 .filter(type::isInstance)
                 .map(type::cast)
                 .findFirst()

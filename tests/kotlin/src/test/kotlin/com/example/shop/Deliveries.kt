@@ -62,3 +62,27 @@ class Weighing(private val flow: WorkflowContext, private val courier: Courier) 
         return "$box of ${weight.join()}"
     }
 }
+
+@Activities
+class Customs {
+
+    internal fun stamp(item: Item): String = "stamped ${item.name}"
+}
+
+/** The compiler appends the name of the module to the names of internal functions. */
+@Workflow
+class Export(private val flow: WorkflowContext, private val customs: Customs) {
+
+    private var releases = 0
+
+    @Run
+    fun run(item: Item): String {
+        flow.await { releases == 3 }
+        return customs.stamp(item)
+    }
+
+    @Signal
+    internal fun release() {
+        releases++
+    }
+}

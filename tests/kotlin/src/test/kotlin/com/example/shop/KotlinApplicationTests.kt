@@ -1,5 +1,6 @@
 package com.example.shop
 
+import dev.inlay.InlayRuntime
 import dev.inlay.actor.Actor
 import dev.inlay.actor.ActorClient
 import dev.inlay.actor.ActorContext
@@ -8,14 +9,17 @@ import dev.inlay.actor.ActorState
 import dev.inlay.actor.OnActivate
 import dev.inlay.actor.Reminder
 import dev.inlay.actor.Schedule
+import dev.inlay.internal.contract.Contracts
 import dev.inlay.job.Durable
 import dev.inlay.job.Job
 import dev.inlay.job.JobClient
 import dev.inlay.job.JobOptions
+import dev.inlay.protocol.internal.workflow.EventRaisedEvent
 import dev.inlay.pubsub.PublishClient
 import dev.inlay.pubsub.Topic
 import dev.inlay.spring.data.EnableStateRepositories
 import dev.inlay.workflow.WorkflowClient
+import dev.inlay.workflow.internal.LazyWorkflows
 import java.time.Duration
 import java.util.concurrent.CompletableFuture
 import java.util.concurrent.ConcurrentHashMap
@@ -215,6 +219,22 @@ class KotlinApplicationTests(@Autowired private val beans: ApplicationContext) {
         workflows.signal(Delivery::class.java, "tea") { it.sendTo("Oslo") }
 
         assertThat(workflows.result("tea", String::class.java)).isEqualTo("a box of tea of 6 to Oslo")
+    }
+
+    @Test
+    fun `the names of activities and signals do not depend on the module`() {
+        val runtime = beans.getBean(InlayRuntime::class.java)
+        val workflows = beans.getBean(WorkflowClient::class.java).blocking()
+        workflows.start(Export::class.java, "export") { it.run(tea) }
+
+        workflows.signal(Export::class.java, "export") { it.release() }
+        for (name in listOf("release", "release\$earlier_module")) {
+            val event = EventRaisedEvent.newBuilder().setName(name).build()
+            runtime.client(LazyWorkflows::class.java).engine().client().raise("export", event).block()
+        }
+
+        assertThat(workflows.result("export", String::class.java)).isEqualTo("stamped tea")
+        assertThat(runtime.client(Contracts::class.java).entries().map { it.name() }).contains("Customs.stamp", "Export.release")
     }
 
     @Test

@@ -110,6 +110,7 @@ final class Actions {
                 .setName(action.getName())
                 .setTaskExecutionId(action.getTaskExecutionId())
                 .setInlayContext(start.getInlayContext())
+                .setInlayStamp(action.getInlayStamp())
                 .setInlayRetries(action.getInlayRetries());
         if (action.hasInlayTimeouts()) {
             event.setInlayTimeouts(action.getInlayTimeouts());
@@ -150,6 +151,9 @@ final class Actions {
         if (action.hasInput()) {
             event.setInput(action.getInput());
         }
+        if (action.hasInlayRunCall()) {
+            event.setInlayRunCall(action.getInlayRunCall());
+        }
         if (action.hasRetryParentInstanceInfo()) {
             event.setRetryParentInstanceInfo(action.getRetryParentInstanceInfo());
         }
@@ -159,8 +163,9 @@ final class Actions {
     }
 
     private static ExecutionCompletedEvent.Builder end(CompleteWorkflowAction action) {
-        ExecutionCompletedEvent.Builder event =
-                ExecutionCompletedEvent.newBuilder().setWorkflowStatus(action.getWorkflowStatus());
+        ExecutionCompletedEvent.Builder event = ExecutionCompletedEvent.newBuilder()
+                .setWorkflowStatus(action.getWorkflowStatus())
+                .setInlayStamp(action.getInlayStamp());
         if (action.hasResult()) {
             event.setResult(action.getResult());
         }
@@ -187,6 +192,9 @@ final class Actions {
                     .setTimeoutMillis(run.start().getInlayNotes().getTimeoutMillis())
                     .setDeadlineMillis(notes.getDeadlineMillis())
                     .addAllPermits(notes.getPermitsList());
+        }
+        if (notes.hasRunCall()) {
+            start.getInlayNotesBuilder().setRunCall(notes.getRunCall());
         }
         if (action.hasResult()) {
             start.setInput(action.getResult());

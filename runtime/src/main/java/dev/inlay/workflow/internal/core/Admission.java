@@ -2,6 +2,7 @@ package dev.inlay.workflow.internal.core;
 
 import dev.inlay.protocol.internal.workflow.ExecutionStartedEvent;
 import dev.inlay.protocol.internal.workflow.HistoryEvent;
+import dev.inlay.protocol.internal.workflow.MethodCall;
 import dev.inlay.protocol.internal.workflow.ParentInstanceInfo;
 import java.time.Instant;
 import java.util.Comparator;
@@ -172,7 +173,7 @@ public final class Admission {
         if (start == null) {
             throw Refusal.NOT_FOUND.exception();
         } else if (event.getEventRaised().hasInlayCall()) {
-            checkCall(event, start.getExecutionStarted().getName());
+            checkCall(event, start.getExecutionStarted());
         }
         if (instance.hasEnded()) {
             return Verdict.DROP;
@@ -199,13 +200,20 @@ public final class Admission {
     }
 
     /** Dapr acknowledges an event that can have no effect. The caller of a method gets an error instead. */
-    private void checkCall(HistoryEvent event, String name) {
-        String expected = event.getEventRaised().getInlayCall().getWorkflow();
-        if (!Events.agree(expected, name)) {
-            throw Refusal.wrongName(name, expected);
+    private void checkCall(HistoryEvent event, ExecutionStartedEvent started) {
+        MethodCall call = event.getEventRaised().getInlayCall();
+        if (!isFor(call, started)) {
+            throw Refusal.wrongName(started.getName(), call.getWorkflow());
         } else if (instance.hasEnded() && !instance.raised().contains(RaisedEvents.fingerprint(event))) {
             throw Refusal.ENDED.exception();
         }
+    }
+
+    /** Either side may have the class from before a rename, and so may this instance. */
+    private static boolean isFor(MethodCall call, ExecutionStartedEvent started) {
+        return Events.agree(call.getWorkflow(), started.getName())
+                || call.getFormerWorkflowsList().contains(started.getName())
+                || started.getInlayNotes().getRunCall().getFormerNamesList().contains(call.getWorkflow());
     }
 
     private Verdict judgeResult(Arrival arrival, int id, ExecutionStartedEvent started) {

@@ -197,7 +197,8 @@ public final class Events {
         }
         TaskCompletedEvent.Builder completed = TaskCompletedEvent.newBuilder()
                 .setTaskScheduledId(task.getEventId())
-                .setTaskExecutionId(execution);
+                .setTaskExecutionId(execution)
+                .setInlayStamp(response.getInlayStamp());
         if (response.hasResult()) {
             completed.setResult(response.getResult());
         }

@@ -113,6 +113,9 @@ public final class Rerun {
         } else if (event.hasTaskScheduled()) {
             TaskScheduledEvent.Builder activity = task.getTaskScheduledBuilder().setRerunParentInstanceInfo(origin);
             overwrite(request, activity::clearInput, activity::setInput);
+            if (request.getOverwriteInput()) {
+                activity.clearInlayStamp();
+            }
             if (event.hasInlayRetry()) {
                 Replacements.restartAttempts(task);
             }
@@ -120,6 +123,9 @@ public final class Rerun {
             ChildWorkflowInstanceCreatedEvent.Builder child =
                     task.getChildWorkflowInstanceCreatedBuilder().setRerunParentInstanceInfo(origin);
             overwrite(request, child::clearInput, child::setInput);
+            if (request.getOverwriteInput() && child.hasInlayRunCall()) {
+                child.getInlayRunCallBuilder().clearStamp();
+            }
         }
         return task.build();
     }

@@ -195,6 +195,9 @@ public final class RetryPlan {
                 .setInlayNotes(StepNotes.newBuilder()
                         .setTimeoutMillis(run.start().getInlayNotes().getTimeoutMillis())
                         .addAllReplies(run.start().getInlayNotes().getRepliesList()));
+        if (run.start().getInlayNotes().hasRunCall()) {
+            event.getExecutionStartedBuilder().getInlayNotesBuilder().setRunCall(run.call());
+        }
         return event.build();
     }
 

@@ -2,6 +2,7 @@ package dev.inlay.workflow.internal.core;
 
 import com.google.protobuf.StringValue;
 import dev.inlay.protocol.internal.workflow.ExecutionStartedEvent;
+import dev.inlay.protocol.internal.workflow.RunCall;
 import dev.inlay.protocol.internal.workflow.WorkflowInstance;
 
 /** One generation of a workflow: from its start until it ends or continues as new. */
@@ -30,6 +31,11 @@ public record Run(String instanceId, long generation, ExecutionStartedEvent star
 
     public String name() {
         return start.getName();
+    }
+
+    /** The default instance unless a workflow class has written the input. */
+    public RunCall call() {
+        return start.getInlayNotes().getRunCall();
     }
 
     public WorkflowInstance instance() {

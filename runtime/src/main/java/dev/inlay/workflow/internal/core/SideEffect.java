@@ -85,6 +85,9 @@ public record SideEffect(Kind kind, Run run, HistoryEvent event) {
         if (child.hasInput()) {
             start.setInput(child.getInput());
         }
+        if (child.hasInlayRunCall()) {
+            start.getInlayNotesBuilder().setRunCall(child.getInlayRunCall());
+        }
         if (child.hasParentTraceContext()) {
             start.setParentTraceContext(child.getParentTraceContext());
         }
@@ -103,8 +106,9 @@ public record SideEffect(Kind kind, Run run, HistoryEvent event) {
                         .setSourceAppID(ownAppId)
                         .setTargetAppID(parent.hasAppID() ? parent.getAppID() : ownAppId));
         if (end.getWorkflowStatus() == OrchestrationStatus.ORCHESTRATION_STATUS_COMPLETED) {
-            ChildWorkflowInstanceCompletedEvent.Builder completed =
-                    result.getChildWorkflowInstanceCompletedBuilder().setTaskScheduledId(parent.getTaskScheduledId());
+            ChildWorkflowInstanceCompletedEvent.Builder completed = result.getChildWorkflowInstanceCompletedBuilder()
+                    .setTaskScheduledId(parent.getTaskScheduledId())
+                    .setInlayStamp(end.getInlayStamp());
             if (end.hasResult()) {
                 completed.setResult(end.getResult());
             }

@@ -6,6 +6,7 @@ import dev.inlay.protocol.internal.workflow.CreateTimerAction;
 import dev.inlay.protocol.internal.workflow.HistoryEvent;
 import dev.inlay.protocol.internal.workflow.RetryState;
 import dev.inlay.protocol.internal.workflow.ScheduleTaskAction;
+import dev.inlay.protocol.internal.workflow.TaskCompletedEvent;
 import dev.inlay.protocol.internal.workflow.TaskFailureDetails;
 import dev.inlay.protocol.internal.workflow.TimerOriginActivityRetry;
 import dev.inlay.protocol.internal.workflow.TimerOriginCreateTimer;
@@ -51,22 +52,33 @@ final class ActivityCall implements OpenCall.Work {
      * What is called.
      *
      * @param appId empty for this application
+     * @param stamp of the input; empty for none
      * @param options what differs from the settings of the method, which the worker does not know
      */
     record Request(
-            ActivityMethod activity, String appId, String input, boolean isCompensation, ActivityOptions options) {}
+            ActivityMethod activity,
+            String appId,
+            String input,
+            String stamp,
+            boolean isCompensation,
+            ActivityOptions options) {}
 
     private final Request request;
     private final Journal journal;
     private final Dispatcher dispatcher;
     private final Retries retries;
+    private final FailureAnswers failures;
     private final Outcome outcome = new Outcome();
     private String executionId = "";
     private long jitterSeed;
+    private int firstTaskId;
     private int taskId;
 
     /** The id of the latest task that was appended. */
     private int place;
+
+    /** Of the latest attempt, as the history has it. */
+    private String stamp = "";
 
     private int attempts;
     private int stalledAttempts;
@@ -76,14 +88,16 @@ final class ActivityCall implements OpenCall.Work {
     private boolean isAbandoned;
     private TaskFailureDetails lastFailure = TaskFailureDetails.getDefaultInstance();
 
-    ActivityCall(Request request, Journal journal, Dispatcher dispatcher, Retries retries) {
+    ActivityCall(Request request, Journal journal, Dispatcher dispatcher, Retries retries, FailureAnswers failures) {
         this.request = request;
         this.journal = journal;
         this.dispatcher = dispatcher;
         this.retries = retries;
+        this.failures = failures;
     }
 
     void begin(Run run) {
+        firstTaskId = journal.nextId();
         jitterSeed = run.instanceId().hashCode();
         executionId = journal.isDecided()
                 ? Events.callOf(journal.nextRecorded())
@@ -96,10 +110,12 @@ final class ActivityCall implements OpenCall.Work {
         if (!journal.isDecided() || !journal.nextRecorded().hasInlayRetry()) {
             return false;
         }
-        HistoryEvent task = journal.takeRetry(request.activity().name());
+        HistoryEvent task =
+                journal.takeRetry(journal.nameOfActivity(request.activity().storedName()));
         RetryState state = task.getInlayRetry();
         taskId = task.getEventId();
         place = state.getPlace();
+        stamp = task.getTaskScheduled().getInlayStamp();
         attempts = state.getAttempts();
         stalledAttempts = state.getStalledAttempts();
         backoffTimer = task.hasTimerCreated() && !journal.isWithdrawn(taskId) ? taskId : NONE;
@@ -144,10 +160,12 @@ final class ActivityCall implements OpenCall.Work {
         if (skipsToLatestRetry()) {
             return;
         }
+        stamp = journal.isDecided() ? journal.nextRecorded().getTaskScheduled().getInlayStamp() : request.stamp();
         WorkflowAction.Builder action = WorkflowAction.newBuilder();
         ScheduleTaskAction.Builder task = action.getScheduleTaskBuilder()
-                .setName(request.activity().name())
+                .setName(journal.nameOfActivity(request.activity().storedName()))
                 .setTaskExecutionId(executionId)
+                .setInlayStamp(stamp)
                 .setInlayRetries(attempts++);
         if (!request.input().isEmpty()) {
             task.setInput(StringValue.of(request.input()));
@@ -185,7 +203,10 @@ final class ActivityCall implements OpenCall.Work {
         if (result.hasTaskFailed()) {
             failed(result.getTaskFailed().getFailureDetails());
         } else {
-            outcome.complete(result.getTaskCompleted().getResult().getValue());
+            TaskCompletedEvent completed = result.getTaskCompleted();
+            outcome.complete(
+                    completed.getResult().getValue(),
+                    completed.getInlayStamp().isEmpty() ? stamp : completed.getInlayStamp());
         }
     }
 
@@ -247,8 +268,11 @@ final class ActivityCall implements OpenCall.Work {
     }
 
     private void giveUp() {
-        outcome.fail(() -> new ActivityFailure(
-                request.activity().name(), lastFailure.getErrorType(), lastFailure.getErrorMessage()));
+        outcome.fail(() -> {
+            failures.receive(firstTaskId, lastFailure, request.appId().isEmpty());
+            return new ActivityFailure(
+                    request.activity().name(), lastFailure.getErrorType(), lastFailure.getErrorMessage());
+        });
     }
 
     /** No further attempt begins, unless this is a compensation. */

@@ -9,6 +9,7 @@ import dev.inlay.workflow.InvalidWorkflowException;
 import java.lang.reflect.Method;
 import java.lang.reflect.Modifier;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
@@ -25,7 +26,7 @@ import org.slf4j.LoggerFactory;
  * @param appId where it runs if this application has no bean for it; empty if it must have one
  */
 record ActivityMethod(
-        String name,
+        StoredName storedName,
         String appId,
         Signature signature,
         int attempts,
@@ -39,15 +40,23 @@ record ActivityMethod(
     /** Timers count nanoseconds in a long. */
     private static final Duration LONGEST = Duration.ofNanos(Long.MAX_VALUE);
 
-    /** By {@link Signature#keyOf}. */
-    static Map<String, ActivityMethod> allOf(Class<?> declaration, AnnotationReader reader) {
+    /**
+     * By {@link Signature#keyOf}.
+     *
+     * @param writesMangling whether new events get the names of Kotlin's functions as they are compiled
+     */
+    static Map<String, ActivityMethod> allOf(Class<?> declaration, AnnotationReader reader, boolean writesMangling) {
         Activities activities = Objects.requireNonNull(declaration.getAnnotation(Activities.class));
         Catalog.checkAllowsProxy(declaration);
         Map<String, ActivityMethod> all = new HashMap<>();
-        for (Method method : declaration.getMethods()) {
-            if (!method.isSynthetic() && !Modifier.isStatic(method.getModifiers()) && !isOfObject(method)) {
-                all.put(Signature.keyOf(method), of(declaration, activities, method, reader));
-            }
+        List<Method> methods = Stream.of(declaration.getMethods())
+                .filter(method ->
+                        !method.isSynthetic() && !Modifier.isStatic(method.getModifiers()) && !isOfObject(method))
+                .toList();
+        for (Method method : methods) {
+            StoredName name =
+                    nameOf(declaration, activities, method, StoredName.inSource(method, methods), writesMangling);
+            all.put(Signature.keyOf(method), of(declaration, activities, method, name, reader));
         }
         for (Method method : declaration.getDeclaredMethods()) {
             if (method.isAnnotationPresent(Activity.class)
@@ -67,7 +76,7 @@ record ActivityMethod(
 
     /** For the activities of Inlay itself. */
     static ActivityMethod named(Class<?> declaration, String method) {
-        return allOf(declaration, AnnotationReader.PLAIN).values().stream()
+        return allOf(declaration, AnnotationReader.PLAIN, false).values().stream()
                 .filter(each -> each.signature().method().getName().equals(method))
                 .findFirst()
                 .orElseThrow();
@@ -79,20 +88,38 @@ record ActivityMethod(
                         && Arrays.equals(each.getParameterTypes(), method.getParameterTypes()));
     }
 
+    private static StoredName nameOf(
+            Class<?> declaration, Activities activities, Method method, String inSource, boolean writesMangling) {
+        Activity own = method.getAnnotation(Activity.class);
+        List<String> former = new ArrayList<>(own == null ? List.of() : List.of(own.formerNames()));
+        boolean isKotlin = StoredName.isKotlin(method);
+        if (own != null && !own.value().isEmpty()) {
+            return new StoredName(own.value(), own.value(), List.copyOf(former), isKotlin);
+        }
+        Stream.of(activities.formerNames()).forEach(prefix -> former.add(prefix + "." + inSource));
+        String prefix = (activities.value().isEmpty() ? declaration.getSimpleName() : activities.value()) + ".";
+        return new StoredName(
+                prefix + (writesMangling ? method.getName() : inSource),
+                prefix + inSource,
+                List.copyOf(former),
+                isKotlin);
+    }
+
     /** An inherited annotation neither renames the activity nor stops the start: histories have the name, and the program runs without it. */
     private static ActivityMethod of(
-            Class<?> declaration, Activities activities, Method method, AnnotationReader reader) {
+            Class<?> declaration, Activities activities, Method method, StoredName name, AnnotationReader reader) {
         Activity own = method.getAnnotation(Activity.class);
         Activity settings = own != null
                 ? own
                 : Objects.requireNonNullElseGet(reader.find(declaration, method, Activity.class), Defaults::annotation);
-        String prefix = activities.value().isEmpty() ? declaration.getSimpleName() : activities.value();
-        String name = own == null || own.value().isEmpty() ? prefix + "." + method.getName() : own.value();
-        if (!settings.value().isEmpty() && !settings.value().equals(name)) {
+        List<String> ignored = Stream.concat(Stream.of(settings.value()), Stream.of(settings.formerNames()))
+                .filter(each -> !each.isEmpty() && !name.matches(each))
+                .toList();
+        for (String inherited : ignored) {
             LOG.warn(
                     "The activity {} does not inherit the name '{}' (cure: remove that name, or put @Activity on the method of {})",
-                    name,
-                    settings.value(),
+                    name.written(),
+                    inherited,
                     declaration.getSimpleName());
         }
         Signature signature = Signature.of(declaration, method);
@@ -103,13 +130,16 @@ record ActivityMethod(
                 throw new InvalidWorkflowException(
                         declaration, "in @Activity of its method " + method.getName() + ", " + e.getMessage());
             }
-            LOG.warn("The activity {} ignores the @Activity that it inherits, because {}", name, e.getMessage());
+            LOG.warn(
+                    "The activity {} ignores the @Activity that it inherits, because {}",
+                    name.written(),
+                    e.getMessage());
             return read(name, activities.appId(), signature, Defaults.annotation(), reader);
         }
     }
 
     private static ActivityMethod read(
-            String name, String appId, Signature signature, Activity settings, AnnotationReader reader) {
+            StoredName name, String appId, Signature signature, Activity settings, AnnotationReader reader) {
         if (settings.attempts() < 1) {
             throw new IllegalArgumentException("attempts is " + settings.attempts() + " (expected: at least 1)");
         }
@@ -141,11 +171,15 @@ record ActivityMethod(
         return duration;
     }
 
+    String name() {
+        return storedName.written();
+    }
+
     /** With the settings of one call. */
     ActivityMethod with(ActivityOptions options) {
         Duration first = options.backoff();
         return new ActivityMethod(
-                name,
+                storedName,
                 appId,
                 signature,
                 Objects.requireNonNullElse(options.attempts(), attempts),

@@ -14,6 +14,7 @@ import dev.inlay.internal.call.SupervisedRun;
 import dev.inlay.message.MessageHeaders;
 import dev.inlay.protocol.internal.workflow.ActivityResponse;
 import dev.inlay.protocol.internal.workflow.TaskFailureDetails;
+import dev.inlay.protocol.internal.workflow.TaskScheduledEvent;
 import dev.inlay.protocol.internal.workflow.TraceContext;
 import dev.inlay.time.TimeSource;
 import dev.inlay.time.internal.ApplicationCode;
@@ -23,6 +24,7 @@ import dev.inlay.time.internal.InterruptibleCall;
 import dev.inlay.workflow.InvalidWorkflowException;
 import dev.inlay.workflow.WorkflowFailure;
 import dev.inlay.workflow.internal.Activity;
+import dev.inlay.workflow.internal.CannotRunException;
 import dev.inlay.workflow.internal.WorkflowBlock;
 import java.lang.reflect.Method;
 import java.time.Duration;
@@ -52,9 +54,10 @@ final class ActivityRunner {
 
     private static final int ATTEMPTS_WITH_STACK_TRACE = 10;
 
-    private final Map<String, Target> targets = new HashMap<>();
+    private final NameTable<Target> targets = new NameTable<>(new HashMap<>());
     private final BlockContext context;
     private final Values values;
+    private final WorkflowContracts contracts;
     private final TimeSource time;
     private final Scheduler threads;
     private final StopPolicy stops;
@@ -80,6 +83,7 @@ final class ActivityRunner {
         this.stops = stops;
         this.context = context;
         this.values = catalog.codec();
+        this.contracts = catalog.contracts();
         this.ownSupervisor = new RunSupervisor(context.time());
         this.time = context.time();
         this.threads = threads;
@@ -98,25 +102,27 @@ final class ActivityRunner {
                     "the work of its method " + declared.getName()
                             + " would be outside of its transaction (expected: a plain method with JDBC or JPA; a Mono or a suspending function with R2DBC)");
         }
-        Target other = targets.put(
-                method.name(),
+        String taken = targets.add(
+                method.storedName(),
                 new Target(method, bean, transactions, bean.methods().apply(declared)));
-        if (other != null) {
+        if (taken != null) {
+            Target other = Objects.requireNonNull(targets.get(taken));
             throw new InvalidWorkflowException(
                     bean.declaration(),
-                    "its activity '" + method.name() + "' has the name of one in "
+                    "its activity '" + taken + "' has the name of one in "
                             + other.owner().declaration().getName()
                             + " (expected: one bean and one method for each name; @Activity sets another)");
         }
     }
 
     boolean has(String name) {
-        return targets.containsKey(name);
+        return targets.get(name) != null;
     }
 
     /** For one that this {@link #has}. A failure of the activity is a response. */
     Mono<ActivityResponse> run(Activity activity) {
-        String name = activity.task().getTaskScheduled().getName();
+        TaskScheduledEvent task = activity.task().getTaskScheduled();
+        String name = task.getName();
         Target target = Objects.requireNonNull(targets.get(name));
         Attempt attempt = new Attempt(
                 activity,
@@ -127,20 +133,36 @@ final class ActivityRunner {
                 progress,
                 values,
                 time);
-        Mono<ActivityResponse> response = traced(
-                        activity, target, Mono.defer(() -> admitted(activity, target, attempt)))
-                .map(json -> (json.isEmpty()
-                                ? ActivityResponse.newBuilder()
-                                : ActivityResponse.newBuilder().setResult(StringValue.of(json)))
-                        .build())
+        SignatureReader reader = contracts.readerOf(target.method());
+        // A cancellation must also end a call that no instance can read.
+        Mono<ActivityInput> bound = attempt.willBeSkipped()
+                ? Mono.just(ActivityInput.asStored(task, reader))
+                : ActivityInput.bind(task, reader);
+        Mono<ActivityResponse> response = bound.flatMap(
+                        input -> traced(activity, target, Mono.defer(() -> admitted(activity, target, attempt, input)))
+                                .map(json -> succeeded(activity, attempt, input, json)))
                 // What fails because the application has stopped is no attempt, and is left to another instance.
                 .doOnError(RunAbortedException.class, aborted -> logAborted(attempt, name, aborted))
                 .onErrorResume(
-                        error -> !isClosed && !(error instanceof RunAbortedException),
+                        error -> !isClosed && isAttempt(error),
                         error -> Mono.just(failed(target, attempt, Failures.unwrap(error))))
                 .contextWrite(outer ->
                         CallerContext.withMdc(outer, Map.of("workflowId", activity.instanceId(), "activity", name)));
         return time.track(() -> "the activity '" + name + "'", response);
+    }
+
+    private static boolean isAttempt(Throwable failure) {
+        return !(failure instanceof RunAbortedException || failure instanceof CannotRunException);
+    }
+
+    private ActivityResponse succeeded(Activity activity, Attempt attempt, ActivityInput input, String json) {
+        if (json.isEmpty()) {
+            return ActivityResponse.getDefaultInstance();
+        }
+        return ActivityResponse.newBuilder()
+                .setResult(StringValue.of(json))
+                .setInlayStamp(attempt.hasInvoked() && values.isOwn(activity.appId()) ? input.stampOfResult() : "")
+                .build();
     }
 
     private static void logAborted(Attempt attempt, String name, RunAbortedException aborted) {
@@ -178,16 +200,16 @@ final class ActivityRunner {
         return "00-" + id + id + "-" + id + "-00";
     }
 
-    private Mono<String> admitted(Activity activity, Target target, Attempt attempt) {
-        Mono<String> work = Mono.defer(() -> attempt(activity, target, attempt));
+    private Mono<String> admitted(Activity activity, Target target, Attempt attempt, ActivityInput input) {
+        Mono<String> work = Mono.defer(() -> attempt(activity, target, attempt, input));
         BackgroundMethod method = target.background();
         return method == null
                 ? work
                 : method.admit(0, method.inContext(method.readContext(attempt.storedContext()), work));
     }
 
-    private Mono<String> attempt(Activity activity, Target target, Attempt attempt) {
-        Mono<String> result = call(activity, target, attempt);
+    private Mono<String> attempt(Activity activity, Target target, Attempt attempt, ActivityInput input) {
+        Mono<String> result = call(activity, target, attempt, input);
         ExactlyOnce transactions = target.transactions();
         if (transactions == null) {
             return result;
@@ -205,9 +227,7 @@ final class ActivityRunner {
                         .filter(error -> !isClosed)
                         .doBeforeRetry(retry -> logUnknownOutcome(attempt, target, retry)));
         // An aborted attempt is repeated under its own task id, which must still be able to commit.
-        return result.onErrorResume(
-                failure -> !(failure instanceof RunAbortedException),
-                failure -> committed.switchIfEmpty(Mono.error(failure)));
+        return result.onErrorResume(ActivityRunner::isAttempt, failure -> committed.switchIfEmpty(Mono.error(failure)));
     }
 
     private static void logUnknownOutcome(Attempt attempt, Target target, Retry.RetrySignal retry) {
@@ -221,8 +241,7 @@ final class ActivityRunner {
     }
 
     /** Returns JSON. In a transaction, that is written before the commit, so that a result that cannot be stored is a rollback. */
-    private Mono<String> call(Activity activity, Target target, Attempt attempt) {
-        String input = activity.task().getTaskScheduled().getInput().getValue();
+    private Mono<String> call(Activity activity, Target target, Attempt attempt, ActivityInput input) {
         JsonCodec writer = values.to(activity.task().getRouter().getSourceAppID());
         Signature signature = target.method().signature();
         ReturnStyle style = signature.style();
@@ -234,11 +253,11 @@ final class ActivityRunner {
         // The arguments are read in the run, because a mapper may block, or need the context of the work.
         @Nullable Object[] arguments = new Object[signature.parameters().size()];
         ReturnStyle.Code code = all -> {
-            System.arraycopy(signature.readArguments(input, values), 0, all, 0, arguments.length);
+            System.arraycopy(input.arguments(values), 0, all, 0, arguments.length);
             return style == ReturnStyle.VALUE
                     ? write(
                             signature,
-                            inTransaction(activity, target, attempt, writer, () -> attempt.invoke(bean, all)),
+                            inTransaction(activity, target, attempt, input, writer, () -> attempt.invoke(bean, all)),
                             writer)
                     : attempt.invoke(bean, all);
         };
@@ -262,7 +281,12 @@ final class ActivityRunner {
     }
 
     private @Nullable Object inTransaction(
-            Activity activity, Target target, Attempt attempt, JsonCodec writer, Callable<@Nullable Object> call)
+            Activity activity,
+            Target target,
+            Attempt attempt,
+            ActivityInput input,
+            JsonCodec writer,
+            Callable<@Nullable Object> call)
             throws Exception {
         ExactlyOnce transactions = target.transactions();
         if (transactions == null) {
@@ -274,7 +298,7 @@ final class ActivityRunner {
                 attempt,
                 activity.task().getEventId(),
                 result -> write(signature, result, writer),
-                json -> signature.readResult(json, values));
+                json -> input.committedResult(json, values));
         BackgroundMethod method = target.background();
         return method == null
                 ? transaction.apply(call)

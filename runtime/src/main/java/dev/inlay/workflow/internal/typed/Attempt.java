@@ -42,6 +42,7 @@ public final class Attempt implements ActivityContext {
     private volatile @Nullable AdmittedCall admittedCall;
     private volatile long heartbeatNanos;
     private volatile long retryAfterMillis;
+    private volatile boolean hasInvoked;
 
     Attempt(
             Activity activity,
@@ -72,6 +73,7 @@ public final class Attempt implements ActivityContext {
 
     /** Calls the method of the activity. */
     @Nullable Object invoke(Object bean, @Nullable Object[] arguments) throws Exception {
+        hasInvoked = true;
         Attempt outer = CURRENT.get();
         CURRENT.set(this);
         try {
@@ -79,6 +81,17 @@ public final class Attempt implements ActivityContext {
         } finally {
             CURRENT.set(outer);
         }
+    }
+
+    /** Otherwise a result is the one that an earlier attempt has committed. */
+    boolean hasInvoked() {
+        return hasInvoked;
+    }
+
+    /** Whether its workflow has stopped it so that the method will not begin. */
+    boolean willBeSkipped() {
+        StopSignal signal = stopSignal();
+        return signal != null && policy.skips(signal.reason());
     }
 
     boolean isOver() {
@@ -135,10 +148,14 @@ public final class Attempt implements ActivityContext {
         return progress == null ? supervised : progress.around(supervised);
     }
 
+    /** Inlay's own activities also run after the end of their workflow, as to leave a queue. */
+    private @Nullable StopSignal stopSignal() {
+        return method.name().startsWith(WorkflowClass.RESERVED_PREFIX) ? null : activity.stop();
+    }
+
     private void followWorkflow() {
-        StopSignal signal = activity.stop();
-        // Inlay's own activities also run after the end of their workflow, as to leave a queue.
-        if (signal != null && !method.name().startsWith(WorkflowClass.RESERVED_PREFIX)) {
+        StopSignal signal = stopSignal();
+        if (signal != null) {
             signal.listen(() -> follow(signal.reason()));
             follow(signal.reason());
         }

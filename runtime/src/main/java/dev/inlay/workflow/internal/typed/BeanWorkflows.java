@@ -40,8 +40,9 @@ public final class BeanWorkflows {
             AnnotationReader annotations) {
         BlockContext context = block.context();
         this.block = block;
+        Values codec = new Values(context.json(), context.app().appId(), isStrict);
         this.catalog =
-                new Catalog(proxies, new Values(context.json(), context.app().appId(), isStrict), threads, annotations);
+                new Catalog(proxies, codec, threads, annotations, new WorkflowContracts(block.contracts(), codec));
         this.executions =
                 new Executions(catalog, replays == ReplayMode.ON_CACHE_MISS, context.maxBodySize(), context.time());
         this.recorder = new Recorder(catalog, context.maxBodySize() / 2);
@@ -75,7 +76,9 @@ public final class BeanWorkflows {
         List<ActivityBean> all = new ArrayList<>(beans);
         all.add(ChildCancellation.bean(block, client(null)));
         all.add(new ActivityBean(
-                MessageActivities.class, new MessageActivities(new Deliveries(block, outbox)), method -> null));
+                MessageActivities.class,
+                new MessageActivities(new Deliveries(block, outbox), new SignalCheck(catalog)),
+                method -> null));
         all.add(QueueActivities.bean(block));
         ActivityRunner activities = new ActivityRunner(all, threads, stops, block.context(), catalog);
         catalog.host(workflows, beans.stream().map(ActivityBean::declaration).collect(Collectors.toSet()), queues);

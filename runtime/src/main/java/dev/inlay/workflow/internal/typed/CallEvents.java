@@ -6,6 +6,7 @@ import dev.inlay.internal.call.StoredContext;
 import dev.inlay.protocol.internal.workflow.CreateInstanceRequest;
 import dev.inlay.protocol.internal.workflow.EventRaisedEvent;
 import dev.inlay.protocol.internal.workflow.HistoryEvent;
+import dev.inlay.protocol.internal.workflow.RunCall;
 import dev.inlay.workflow.StartOptions;
 import dev.inlay.workflow.internal.Workflows;
 import dev.inlay.workflow.internal.core.Events;
@@ -65,11 +66,20 @@ final class CallEvents {
                 .setInstanceId(id)
                 .setEnforceUniqueInstanceId(!options.replacesEnded())
                 .setName(call.type().name())
+                .setInlayRunCall(runCall(call.type(), call.stamp()))
                 .putAllTags(options.tags());
         if (!call.input().isEmpty()) {
             request.setInput(StringValue.of(call.input()));
         }
         return (startTime == null ? request : request.setScheduledStartTimestamp(Events.timestamp(startTime))).build();
+    }
+
+    static RunCall runCall(WorkflowClass type, String stamp) {
+        return RunCall.newBuilder()
+                .setVersion(type.version())
+                .setStamp(stamp)
+                .addAllFormerNames(type.storedName().former())
+                .build();
     }
 
     static EventRaisedEvent event(Recorder.Call call, String updateId) {
@@ -78,6 +88,8 @@ final class CallEvents {
         event.getInlayCallBuilder()
                 .setWorkflow(call.type().name())
                 .setVersion(call.type().version())
+                .addAllFormerWorkflows(call.type().storedName().former())
+                .setStamp(call.stamp())
                 .setUpdateId(updateId);
         return (call.input().isEmpty() ? event : event.setInput(StringValue.of(call.input()))).build();
     }

@@ -11,14 +11,10 @@ import java.lang.reflect.Constructor;
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Method;
 import java.lang.reflect.Modifier;
-import java.util.Collections;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.NavigableMap;
 import java.util.Objects;
 import java.util.Set;
-import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executor;
 import java.util.stream.Stream;
@@ -31,6 +27,7 @@ final class Catalog {
     private final Values codec;
     private final Executor threads;
     private final AnnotationReader annotations;
+    private final WorkflowContracts contracts;
     private final Recorder recorder = new Recorder(this, Integer.MAX_VALUE);
     private final Set<Object> waitingCode = ConcurrentHashMap.newKeySet();
     private final Map<Class<?>, WorkflowClass> described = new ConcurrentHashMap<>();
@@ -38,16 +35,22 @@ final class Catalog {
 
     private final Map<Class<?>, Map<String, ActivityMethod>> activityMethods = new ConcurrentHashMap<>();
 
-    /** By name and version. Not changed after {@link #host}. */
-    private volatile Map<String, NavigableMap<Integer, Hosted>> hosted = Map.of();
+    private final Map<WorkflowClass, Constructor<?>> constructors = new ConcurrentHashMap<>();
+
+    /** Not changed after {@link #host}. */
+    private volatile HostedWorkflows hosted = HostedWorkflows.NONE;
 
     private volatile Set<Class<?>> localActivities = Set.of();
 
     private volatile Map<String, QueueSettings> queues = Map.of();
 
-    private record Hosted(WorkflowClass type, Constructor<?> constructor) {}
-
-    Catalog(Proxies proxies, Values codec, Executor threads, AnnotationReader annotations) {
+    Catalog(
+            Proxies proxies,
+            Values codec,
+            Executor threads,
+            AnnotationReader annotations,
+            WorkflowContracts contracts) {
+        this.contracts = contracts;
         this.annotations = annotations;
         this.proxies = proxies;
         this.codec = codec;
@@ -66,7 +69,6 @@ final class Catalog {
     void host(List<Class<?>> workflows, Set<Class<?>> activitiesWithBeans, Map<String, QueueSettings> settings) {
         queues = Map.copyOf(settings);
         localActivities = Set.copyOf(activitiesWithBeans);
-        Map<String, NavigableMap<Integer, Hosted>> all = new HashMap<>();
         for (Class<?> each : workflows) {
             WorkflowClass type = describe(each);
             Constructor<?> constructor = type.constructor();
@@ -78,15 +80,10 @@ final class Catalog {
                                 + type.queue() + ")");
             }
             Stream.of(constructor.getParameterTypes()).forEach(parameter -> checkParameter(each, parameter));
-            Hosted other = all.computeIfAbsent(type.name(), name -> new TreeMap<>())
-                    .put(type.version(), new Hosted(type, constructor));
-            if (other != null) {
-                throw new InvalidWorkflowException(
-                        each,
-                        "it has the name and the version of "
-                                + other.type().type().getName() + " (expected: another name or version)");
-            }
+            constructors.put(type, constructor);
         }
+        List<WorkflowClass> types = workflows.stream().map(this::describe).toList();
+        HostedWorkflows all = new HostedWorkflows(types);
         workflows.forEach(each -> checkSignatures(each, describe(each).signatures(), true));
         Stream.concat(localActivities.stream(), activityProxies.keySet().stream())
                 .distinct()
@@ -94,6 +91,11 @@ final class Catalog {
                         each,
                         activitiesOf(each).values().stream().map(ActivityMethod::signature),
                         localActivities.contains(each)));
+        contracts.declare(
+                types,
+                localActivities.stream()
+                        .flatMap(each -> activitiesOf(each).values().stream())
+                        .toList());
         hosted = all;
     }
 
@@ -101,9 +103,7 @@ final class Catalog {
         Findings.report(
                 owner,
                 signatures
-                        // Spring calls the setters of a bean, with objects that are no data.
-                        .filter(each ->
-                                each.hasResult() || !each.method().getName().matches("set\\p{Lu}.*"))
+                        .filter(each -> !each.isSetter())
                         .flatMap(each -> SignatureCheck.problems(each, isLocal, isLocal ? codec : codec.plain()))
                         .sorted()
                         .toList(),
@@ -155,12 +155,13 @@ final class Catalog {
     }
 
     WorkflowClass describe(Class<?> type) {
-        return described.computeIfAbsent(type, absent -> new WorkflowClass(type, annotations));
+        return described.computeIfAbsent(type, absent -> new WorkflowClass(type, annotations, !contracts.isStrict()));
     }
 
     /** By {@link Signature#keyOf}. */
     Map<String, ActivityMethod> activitiesOf(Class<?> declaration) {
-        return activityMethods.computeIfAbsent(declaration, absent -> ActivityMethod.allOf(declaration, annotations));
+        return activityMethods.computeIfAbsent(
+                declaration, absent -> ActivityMethod.allOf(declaration, annotations, !contracts.isStrict()));
     }
 
     /** Null if the workflow has no queue. */
@@ -178,26 +179,38 @@ final class Catalog {
     }
 
     boolean hosts(String name) {
-        return hosted.containsKey(name);
+        return !versionsOf(name).isEmpty();
+    }
+
+    /** The highest first. */
+    List<WorkflowClass> versionsOf(String name) {
+        return hosted.versionsOf(name);
     }
 
     /** @param version as in a history; empty for the highest */
     @Nullable WorkflowClass find(String name, String version) {
-        for (Hosted each : hosted.getOrDefault(name, Collections.emptyNavigableMap())
-                .descendingMap()
-                .values()) {
-            if (version.isEmpty() || version.equals(Integer.toString(each.type().version()))) {
-                return each.type();
+        return hosted.find(name, version);
+    }
+
+    /** For a caller's class. An interface may name its parameters as it likes, so it gets the reader of a hosted method with the same types. */
+    SignatureReader readerOf(WorkflowClass type, WorkflowClass.Handler handler) {
+        if (constructors.containsKey(type)) {
+            return contracts.readerOf(handler);
+        }
+        List<WorkflowClass> versions = codec.isOwn(type.appId()) ? versionsOf(type.name()) : List.of();
+        for (WorkflowClass each : versions) {
+            WorkflowClass.Handler own =
+                    handler.equals(type.runHandler()) ? each.runHandler() : each.handlerOfEvent(handler.name());
+            if (own != null && own.kind() == handler.kind() && own.signature().hasTypesOf(handler.signature())) {
+                return contracts.readerOf(own);
             }
         }
-        return null;
+        return SignatureReader.undeclared(handler.signature());
     }
 
     /** Throws what the constructor throws. */
     Object create(WorkflowClass type, WorkflowContext flow) throws Exception {
-        Constructor<?> constructor = Objects.requireNonNull(
-                        Objects.requireNonNull(hosted.get(type.name())).get(type.version()))
-                .constructor();
+        Constructor<?> constructor = Objects.requireNonNull(constructors.get(type));
         try {
             return constructor.newInstance(Stream.of(constructor.getParameterTypes())
                     .map(parameter -> parameter == WorkflowContext.class ? flow : activityProxies.get(parameter))
@@ -220,6 +233,10 @@ final class Catalog {
     /** For the calls that workflows make. Their sizes are checked when they are sent, since a replay must not depend on a setting. */
     Recorder recorder() {
         return recorder;
+    }
+
+    WorkflowContracts contracts() {
+        return contracts;
     }
 
     Proxies proxies() {

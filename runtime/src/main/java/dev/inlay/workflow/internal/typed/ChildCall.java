@@ -1,5 +1,6 @@
 package dev.inlay.workflow.internal.typed;
 
+import dev.inlay.protocol.internal.workflow.ChildWorkflowInstanceCompletedEvent;
 import dev.inlay.protocol.internal.workflow.HistoryEvent;
 import dev.inlay.protocol.internal.workflow.TaskFailureDetails;
 import dev.inlay.protocol.internal.workflow.WorkflowAction;
@@ -16,6 +17,7 @@ final class ChildCall implements OpenCall.Work {
     private final String childId;
     private final int taskId;
     private final boolean isLocal;
+    private final FailureAnswers failures;
     private final Function<ActivityCall.Request, ActivityCall> activities;
     private @Nullable ActivityCall cancellation;
 
@@ -23,10 +25,12 @@ final class ChildCall implements OpenCall.Work {
     ChildCall(
             WorkflowAction.Builder action,
             Dispatcher dispatcher,
+            FailureAnswers failures,
             Function<ActivityCall.Request, ActivityCall> activities) {
         this.childId = action.getCreateChildWorkflow().getInstanceId();
         this.isLocal = !action.hasRouter();
         this.activities = activities;
+        this.failures = failures;
         this.taskId = dispatcher.begin(action, this::ended);
     }
 
@@ -37,10 +41,13 @@ final class ChildCall implements OpenCall.Work {
     private void ended(HistoryEvent result) {
         if (result.hasChildWorkflowInstanceFailed()) {
             TaskFailureDetails failure = result.getChildWorkflowInstanceFailed().getFailureDetails();
-            outcome.fail(() -> new ChildWorkflowFailure(childId, failure.getErrorType(), failure.getErrorMessage()));
+            outcome.fail(() -> {
+                failures.receive(taskId, failure, isLocal);
+                return new ChildWorkflowFailure(childId, failure.getErrorType(), failure.getErrorMessage());
+            });
         } else {
-            outcome.complete(
-                    result.getChildWorkflowInstanceCompleted().getResult().getValue());
+            ChildWorkflowInstanceCompletedEvent completed = result.getChildWorkflowInstanceCompleted();
+            outcome.complete(completed.getResult().getValue(), completed.getInlayStamp());
         }
     }
 
@@ -61,6 +68,7 @@ final class ChildCall implements OpenCall.Work {
                     ChildCancellation.ACTIVITY,
                     "",
                     ChildCancellation.input(childId),
+                    "",
                     false,
                     ActivityOptions.defaults()));
             outcome.onEnd(cancellation::abandon);

@@ -68,6 +68,7 @@ final class DefaultWorkflowClient implements WorkflowClient {
     private final Executions executions;
     private final Recorder recorder;
     private final Deliveries deliveries;
+    private final SignalCheck signals;
     private final TimeSource time;
 
     DefaultWorkflowClient(
@@ -81,6 +82,7 @@ final class DefaultWorkflowClient implements WorkflowClient {
         this.executions = executions;
         this.recorder = recorder;
         this.deliveries = new Deliveries(block, outbox);
+        this.signals = new SignalCheck(catalog);
         this.time = block.context().time();
     }
 
@@ -129,8 +131,11 @@ final class DefaultWorkflowClient implements WorkflowClient {
                         id,
                         options,
                         first,
-                        start ->
-                                deliveries.send(id, WithStart.pack(workflows.raised(id, event.build()), start), check));
+                        start -> deliveries.send(
+                                id,
+                                WithStart.pack(workflows.raised(id, event.build()), start),
+                                check,
+                                signals.of(workflows, id, event.build())));
             });
         });
     }
@@ -152,10 +157,10 @@ final class DefaultWorkflowClient implements WorkflowClient {
 
     @Override
     public <W> Mono<Void> signal(Class<W> type, String id, Consumer<W> signal) {
-        return call(
-                id,
-                workflows -> deliveries.signal(
-                        id, workflows.raised(id, CallEvents.event(recorder.record(type, Signal.class, signal), ""))));
+        return call(id, workflows -> {
+            EventRaisedEvent event = CallEvents.event(recorder.record(type, Signal.class, signal), "");
+            return deliveries.signal(id, workflows.raised(id, event), signals.of(workflows, id, event));
+        });
     }
 
     @Override
@@ -279,7 +284,9 @@ final class DefaultWorkflowClient implements WorkflowClient {
 
     private String ask(Recorder.Call call, Instance instance) {
         var run = Objects.requireNonNull(instance.run());
-        if (!run.name().equals(call.type().name())) {
+        WorkflowClass hosted = catalog.find(run.name(), "");
+        if (!call.type().storedName().matches(run.name())
+                && (hosted == null || !hosted.storedName().matches(call.type().name()))) {
             throw CallFailures.of(
                     run.instanceId(), Refusal.wrongName(run.name(), call.type().name()));
         }

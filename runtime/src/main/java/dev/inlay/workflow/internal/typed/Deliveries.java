@@ -29,8 +29,13 @@ record Deliveries(LazyWorkflows block, @Nullable WorkflowOutbox outbox) {
 
     /** @param check comes first in a transaction, because after its commit the caller could not be told of a refusal */
     Mono<Void> send(String id, HistoryEvent event, Mono<Void> check) {
-        return isStored(() -> OutboxRows.of(id, event, false), check)
-                .flatMap(isStored -> isStored ? Mono.empty() : sendAtOnce(id, event));
+        return send(id, event, check, Mono.empty());
+    }
+
+    /** @param ofSender a check that the receiver does not make, and that therefore also precedes a call outside a transaction */
+    Mono<Void> send(String id, HistoryEvent event, Mono<Void> check, Mono<Void> ofSender) {
+        return isStored(() -> OutboxRows.of(id, event, false), check.then(ofSender))
+                .flatMap(isStored -> isStored ? Mono.empty() : ofSender.then(sendAtOnce(id, event)));
     }
 
     private Mono<Boolean> isStored(Supplier<PublishRequest> row, Mono<Void> check) {
@@ -48,13 +53,13 @@ record Deliveries(LazyWorkflows block, @Nullable WorkflowOutbox outbox) {
     }
 
     /** If its transaction has ensured an open run, the signal takes a copy of that start along. */
-    Mono<Void> signal(String id, HistoryEvent signal) {
+    Mono<Void> signal(String id, HistoryEvent signal, Mono<Void> ofSender) {
         return (outbox == null ? Mono.<byte[]>empty() : outbox.rememberedStart(id))
                 .flatMap(start -> Mono.fromCallable(
                         () -> WithStart.packCopy(signal, HistoryEvent.parseFrom(start), RandomIds.uuid())))
                 .filter(both -> both.getSerializedSize() <= OutboxRows.MAX_BYTES)
                 .defaultIfEmpty(signal)
-                .flatMap(event -> send(id, event, Mono.empty()));
+                .flatMap(event -> send(id, event, Mono.empty(), ofSender));
     }
 
     /** Completes when what was committed for the workflow has reached it. That can wait for the next owner of the outbox. */

@@ -5,6 +5,8 @@ import dev.inlay.protocol.internal.workflow.TaskFailureDetails;
 import dev.inlay.time.internal.FatalErrorException;
 import dev.inlay.workflow.WorkflowFailure;
 import java.lang.reflect.InvocationTargetException;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.CompletionException;
 import java.util.stream.Stream;
@@ -22,18 +24,39 @@ public final class Failures {
 
     private Failures() {}
 
-    /** Whether the class with this name is the other one, or a subclass. */
-    public static boolean isOfType(String name, Class<?> type) {
-        if (name.equals(type.getName())) {
-            return true;
-        }
+    /** See {@link WorkflowFailure#is}. */
+    public static boolean is(String name, Class<?> type) {
+        FailureAnswers answers = Flow.currentFailureAnswers();
+        return answers == null ? isOfType(name, type) : answers.is(name, type);
+    }
+
+    /** Such a class is never renamed, and extends no class of an application. */
+    static boolean isOfJdk(String name) {
+        return name.startsWith("java.");
+    }
+
+    /** @param neighbour a class of the application */
+    static boolean exists(String name, Class<?> neighbour) {
+        return isOfType(name, Object.class, neighbour);
+    }
+
+    /** Whether the class with this name is the other one, or a subclass today. */
+    static boolean isOfType(String name, Class<?> type) {
+        return isOfType(name, type, type);
+    }
+
+    /** @param neighbour a class whose loader may know the name */
+    static boolean isOfType(String name, Class<?> type, Class<?> neighbour) {
+        return name.equals(type.getName()) || loadersOf(neighbour).anyMatch(loader -> isSubclass(name, type, loader));
+    }
+
+    private static Stream<ClassLoader> loadersOf(Class<?> type) {
         // A class of the JDK has no loader that knows those of the application.
         return Stream.of(
                         type.getClassLoader(),
                         Thread.currentThread().getContextClassLoader(),
                         Failures.class.getClassLoader())
-                .filter(Objects::nonNull)
-                .anyMatch(loader -> isSubclass(name, type, loader));
+                .filter(Objects::nonNull);
     }
 
     private static boolean isSubclass(String name, Class<?> type, ClassLoader loader) {
@@ -102,8 +125,21 @@ public final class Failures {
         }
         return TaskFailureDetails.newBuilder()
                 .setErrorType(typeOf(failure))
+                .addAllInlayErrorSuperclasses(superclassesOf(failure))
                 .setErrorMessage(messageWithCause(failure))
                 .setStackTrace(StringValue.of(cut(trace.toString(), MAX_STACK_TRACE)));
+    }
+
+    /** Up to the first one of the JDK. None for a failure that stands for another class, or for a class that no deployment renames. */
+    private static List<String> superclassesOf(Throwable failure) {
+        List<String> names = new ArrayList<>();
+        String type = typeOf(failure);
+        if (type.equals(failure.getClass().getName())) {
+            for (Class<?> each = failure.getClass(); !isOfJdk(each.getName()); each = each.getSuperclass()) {
+                names.add(each.getSuperclass().getName());
+            }
+        }
+        return names;
     }
 
     static String cut(String text, int limit) {

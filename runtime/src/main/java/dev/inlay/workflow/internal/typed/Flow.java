@@ -1,6 +1,8 @@
 package dev.inlay.workflow.internal.typed;
 
 import dev.inlay.codec.CodecException;
+import dev.inlay.internal.contract.NotUnderstoodException;
+import dev.inlay.protocol.internal.workflow.RunCall;
 import dev.inlay.state.internal.WorkflowRow;
 import dev.inlay.workflow.ActivityOptions;
 import dev.inlay.workflow.InvalidWorkflowException;
@@ -36,10 +38,12 @@ final class Flow implements WorkflowContext {
         private static final long serialVersionUID = 1;
 
         final String input;
+        final RunCall call;
 
-        Continuation(String input) {
+        Continuation(String input, RunCall call) {
             super("the workflow continues as new; do not catch this", null, false, false);
             this.input = input;
+            this.call = call;
         }
     }
 
@@ -88,6 +92,12 @@ final class Flow implements WorkflowContext {
         return flow;
     }
 
+    /** Null unless this thread runs the code of a workflow. */
+    static @Nullable FailureAnswers currentFailureAnswers() {
+        Flow flow = CURRENT.get();
+        return flow == null ? null : flow.parts.failures();
+    }
+
     private static IllegalStateException onAnotherThread() {
         return new IllegalStateException(
                 "the code of a workflow has left its thread, and so its order (cure: WorkflowContext.async instead of threads, futures and parallel streams)");
@@ -125,18 +135,23 @@ final class Flow implements WorkflowContext {
     /** The call of an activity's proxy. */
     @Nullable Object call(
             ActivityMethod activity, String appId, ActivityOptions options, @Nullable Object @Nullable [] arguments) {
+        SignatureReader stored = catalog.codec().isOwn(appId)
+                ? catalog.contracts().readerOf(activity)
+                : SignatureReader.undeclared(activity.signature());
         return call(
                 "the activity '" + activity.name() + "'",
                 appId,
                 activity.signature(),
+                stored,
                 arguments,
-                input -> tasks.activity(activity, appId, input, options));
+                input -> tasks.activity(activity, appId, input, stored.stamp(), options));
     }
 
     private @Nullable Object call(
             String what,
             String appId,
             Signature signature,
+            SignatureReader stored,
             @Nullable Object @Nullable [] arguments,
             Function<String, OpenCall.Work> begin) {
         beforeChange();
@@ -149,7 +164,9 @@ final class Flow implements WorkflowContext {
         branches.add(call);
         Function<String, @Nullable Object> reader = json -> {
             try {
-                return signature.readResult(json, codec);
+                return stored.readResult(call.outcome().stamp(), json, codec);
+            } catch (NotUnderstoodException e) {
+                throw abort.raise(SignatureReader.stall("the result of step " + id + ", " + what + ",", e));
             } catch (CodecException e) {
                 throw abort.mismatch(
                         "the result of step " + id + ", " + what + ", does not fit its type: " + e.getMessage());
@@ -199,7 +216,13 @@ final class Flow implements WorkflowContext {
             }
         });
         try {
-            return codec.decode(json.getBytes(StandardCharsets.UTF_8), valueType);
+            byte[] stored = json.getBytes(StandardCharsets.UTF_8);
+            if (journal.isReplaying()) {
+                catalog.contracts().checkValue(type, valueType, stored);
+            }
+            return codec.decode(stored, valueType);
+        } catch (NotUnderstoodException e) {
+            throw abort.raise(SignatureReader.stall("a value of WorkflowContext.once", e));
         } catch (CodecException e) {
             throw abort.mismatch("a value of WorkflowContext.once does not fit its type: " + e.getMessage());
         }
@@ -357,12 +380,14 @@ final class Flow implements WorkflowContext {
                 throw misuse("calls " + method.getName()
                         + " of a child (expected: its @Run method; WorkflowContext.signal sends signals)");
             }
+            SignatureReader stored = catalog.readerOf(child, handler);
             return call(
                     "the child workflow '" + child.name() + "'",
                     child.appId(),
                     child.run(),
+                    stored,
                     arguments,
-                    input -> tasks.child(child, id, input));
+                    input -> tasks.child(child, CallEvents.runCall(child, stored.stamp()), id, input));
         });
     }
 
@@ -462,15 +487,19 @@ final class Flow implements WorkflowContext {
         }
         @Nullable Object[] arguments = given == null ? new Object[1] : given;
         // The next run has the highest version.
-        Signature next = Objects.requireNonNull(catalog.find(type.name(), "")).run();
-        Signature signature = arguments.length == next.parameters().size() ? next : type.run();
+        WorkflowClass highest = Objects.requireNonNull(catalog.find(type.name(), ""));
+        WorkflowClass next = arguments.length == highest.run().parameters().size() ? highest : type;
+        Signature signature = next.run();
         if (arguments.length != signature.parameters().size()) {
             throw misuse("continues as new with " + arguments.length + " arguments (expected: "
                     + signature.parameters().size() + ", as its @Run method has)");
         }
         String input = write("an argument for continueAsNew", () -> signature.writeArguments(arguments, codec));
         isContinuing = true;
-        throw new Continuation(input);
+        throw new Continuation(
+                input,
+                CallEvents.runCall(
+                        next, catalog.readerOf(next, next.runHandler()).stamp()));
     }
 
     /** The arguments of the next run are written, so a signal to this one would be lost. */

@@ -2,6 +2,7 @@ package dev.inlay.workflow.internal.typed;
 
 import com.google.protobuf.StringValue;
 import dev.inlay.codec.CodecException;
+import dev.inlay.internal.contract.NotUnderstoodException;
 import dev.inlay.protocol.internal.workflow.CompleteWorkflowAction;
 import dev.inlay.protocol.internal.workflow.HistoryEvent;
 import dev.inlay.protocol.internal.workflow.OrchestrationStatus;
@@ -41,11 +42,13 @@ final class Interpreter implements AutoCloseable {
     private final RunCodec codec;
     private final Engine engine;
     private final WorkflowClass type;
+    private final SignatureReader runReader;
     private final Abort abort = new Abort();
     private final Journal journal;
     private final Dispatcher dispatcher;
     private final Branches branches;
     private final Tasks tasks;
+    private final FailureAnswers failures;
     private final Cancellation cancellation;
     private final RunEnd runEnd;
     private final Messages messages;
@@ -62,18 +65,11 @@ final class Interpreter implements AutoCloseable {
     /** @throws StuckException if there is no class with the version of the history */
     Interpreter(Catalog catalog, Run run, List<HistoryEvent> history, NewEvents added, Engine engine) {
         Recording recording = new Recording(history);
-        WorkflowClass found = catalog.find(run.name(), recording.version);
-        if (found == null) {
-            throw new StuckException(
-                    StuckReason.MISMATCH,
-                    "there is no @Workflow class for '" + run.name() + "'"
-                            + (recording.version.isEmpty() ? "" : " with the version " + recording.version)
-                            + " (cure: deploy it until its workflows have ended)");
-        }
         this.run = run;
         this.catalog = catalog;
         this.engine = engine;
-        this.type = found;
+        this.type = VersionChoice.of(catalog, run, recording.version);
+        this.runReader = catalog.readerOf(type, type.runHandler());
         this.journal = new Journal(recording, abort);
         ExecutorVersion version = new ExecutorVersion(recording, journal, abort);
         this.codec = new RunCodec(catalog.codec(), version);
@@ -81,12 +77,19 @@ final class Interpreter implements AutoCloseable {
         this.dispatcher = new Dispatcher(journal, abort, lastSignals, this::awaitEvents);
         this.branches =
                 new Branches(dispatcher, abort, version, this::onNewThread, catalog.waitingCode(), this::raised);
-        this.tasks = new Tasks(run, journal, dispatcher, branches, version);
+        this.failures = new FailureAnswers(type, recording, journal, abort, catalog.contracts());
+        this.tasks = new Tasks(run, journal, dispatcher, branches, version, failures);
         this.cancellation = new Cancellation(run, journal, dispatcher, branches, version);
         this.runEnd = new RunEnd(run, journal, branches, cancellation, version);
-        RunParts parts = new RunParts(type, abort, journal, version, dispatcher, branches, tasks, cancellation, runEnd);
-        this.messages =
-                new Messages(run, parts, codec, recording, added.corrections().rejected());
+        RunParts parts = new RunParts(
+                type, abort, journal, version, dispatcher, branches, tasks, cancellation, runEnd, failures);
+        this.messages = new Messages(
+                run,
+                parts,
+                codec,
+                catalog.contracts(),
+                recording,
+                added.corrections().rejected());
         this.flow = new Flow(run, catalog, parts);
         this.queue = new QueueEntry(
                 run, type.queue(), catalog.queueOf(type), parts, catalog.codec().plain());
@@ -131,6 +134,7 @@ final class Interpreter implements AutoCloseable {
                 lastSignals.end(run.instanceId());
             }
             journal.end(end);
+            failures.checkAllRepeated();
             return journal.takeResponse(type.version());
         } catch (Throwable thrown) {
             throw Objects.requireNonNullElseGet(abort.reason(), () -> new CodeError(thrown, type).toStall());
@@ -155,7 +159,7 @@ final class Interpreter implements AutoCloseable {
                 lastSignals.retakeStepIfNeeded();
             }
             return CompleteWorkflowAction.newBuilder()
-                    .setFailureDetails(Failures.details(failure))
+                    .setFailureDetails(failures.detailsOf(failure))
                     .setWorkflowStatus(
                             failure instanceof WorkflowCancellation
                                     ? OrchestrationStatus.ORCHESTRATION_STATUS_CANCELED
@@ -172,13 +176,21 @@ final class Interpreter implements AutoCloseable {
                 runEnd.finish(() -> {});
             } while (lastSignals.deliver(branches));
             runEnd.warnOfUnseenFailures();
-            return end(OrchestrationStatus.ORCHESTRATION_STATUS_COMPLETED, json);
+            boolean isReadByParent = !json.isEmpty()
+                    && run.start().hasParentInstance()
+                    && catalog.codec().isOwn(run.start().getParentInstance().getAppID());
+            return end(OrchestrationStatus.ORCHESTRATION_STATUS_COMPLETED, json)
+                    .setInlayStamp(isReadByParent ? runReader.stamp() : "");
         } catch (Flow.Continuation next) {
             runEnd.finish(this::checkCanContinue);
             cancellation.throwIfInterrupted();
             runEnd.warnOfUnseenFailures();
             List<UpdateReply> replies = messages.lastReplies();
-            journal.notes().clearReplies().addAllReplies(replies).putAllTags(flow.tags());
+            journal.notes()
+                    .clearReplies()
+                    .addAllReplies(replies)
+                    .putAllTags(flow.tags())
+                    .setRunCall(next.call);
             return end(OrchestrationStatus.ORCHESTRATION_STATUS_CONTINUED_AS_NEW, next.input)
                     .addAllCarryoverEvents(forNextRun)
                     .addAllCarryoverEvents(journal.events().unseen());
@@ -208,7 +220,9 @@ final class Interpreter implements AutoCloseable {
 
     private @Nullable Object[] arguments(String input) {
         try {
-            return type.run().readArguments(input, codec);
+            return runReader.readArguments(run.call().getStamp(), input, codec);
+        } catch (NotUnderstoodException e) {
+            throw abort.raise(SignatureReader.stall("its input", e));
         } catch (CodecException e) {
             throw abort.raise(new StuckException(
                     StuckReason.MISMATCH,
@@ -228,6 +242,7 @@ final class Interpreter implements AutoCloseable {
     }
 
     private void awaitEvents() {
+        failures.checkAllRepeated();
         cancellation.beforeCommit();
         String stall = tasks.stall();
         // Nothing is retried during a suspension, and a stall would hide it in the status.

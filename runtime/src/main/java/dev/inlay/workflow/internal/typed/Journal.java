@@ -99,6 +99,19 @@ final class Journal {
         return nextId;
     }
 
+    /** The name for the next activity: the one that the history has, if that means the same. */
+    String nameOfActivity(StoredName name) {
+        return isDecided() ? name.replaying(activityOf(nextRecorded())) : name.written();
+    }
+
+    /** The same for a child. */
+    String nameOfChild(StoredName name) {
+        return isDecided()
+                ? name.replaying(
+                        nextRecorded().getChildWorkflowInstanceCreated().getName())
+                : name.written();
+    }
+
     /** Begins a task, and returns its id. */
     int begin(WorkflowAction.Builder action) {
         if (isDecided()) {

@@ -31,8 +31,10 @@ class MessageActivities {
 
     private final LazyWorkflows block;
     private final Deliveries deliveries;
+    private final SignalCheck signals;
 
-    MessageActivities(Deliveries deliveries) {
+    MessageActivities(Deliveries deliveries, SignalCheck signals) {
+        this.signals = signals;
         this.block = deliveries.block();
         this.deliveries = deliveries;
     }
@@ -51,8 +53,9 @@ class MessageActivities {
         // Earlier releases tell equal signals apart only by their times.
         Instant distinct = Instant.parse(time)
                 .plusNanos(Math.floorMod(attempt.idempotencyKey().hashCode(), 1_000_000));
-        Mono<Void> sent = deliveries.sendAtOnce(
-                id, Events.at(distinct).setEventRaised(signal).build());
+        Mono<Void> sent = signals.of(block.engine().client(), id, signal.build())
+                .then(deliveries.sendAtOnce(
+                        id, Events.at(distinct).setEventRaised(signal).build()));
         boolean mayBeStarting = isChild && attempt.attempt() < ATTEMPTS_FOR_CHILD;
         return refusalOf(
                 id,

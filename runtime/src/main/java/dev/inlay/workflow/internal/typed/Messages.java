@@ -2,12 +2,16 @@ package dev.inlay.workflow.internal.typed;
 
 import dev.inlay.codec.CodecException;
 import dev.inlay.codec.JsonCodec;
+import dev.inlay.internal.contract.NotUnderstoodException;
 import dev.inlay.protocol.internal.workflow.EventRaisedEvent;
+import dev.inlay.protocol.internal.workflow.MethodCall;
 import dev.inlay.protocol.internal.workflow.UpdateReply;
 import dev.inlay.workflow.Update;
 import dev.inlay.workflow.WorkflowFailure;
 import dev.inlay.workflow.internal.core.Events;
 import dev.inlay.workflow.internal.core.Run;
+import dev.inlay.workflow.internal.core.StuckException;
+import dev.inlay.workflow.internal.core.StuckReason;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -43,6 +47,7 @@ final class Messages {
     private final Run run;
     private final WorkflowClass type;
     private final JsonCodec codec;
+    private final WorkflowContracts contracts;
     private final Journal journal;
     private final Recording recording;
     private final Abort abort;
@@ -52,11 +57,18 @@ final class Messages {
     private int nextPlace;
 
     /** @param rejected what earlier tries of this step have found, by the places of the events */
-    Messages(Run run, RunParts parts, JsonCodec codec, Recording recording, Map<Integer, UpdateReply> rejected) {
+    Messages(
+            Run run,
+            RunParts parts,
+            JsonCodec codec,
+            WorkflowContracts contracts,
+            Recording recording,
+            Map<Integer, UpdateReply> rejected) {
         this.run = run;
         this.parts = parts;
         this.type = parts.type();
         this.codec = codec;
+        this.contracts = contracts;
         this.journal = parts.journal();
         this.recording = recording;
         this.abort = parts.abort();
@@ -87,7 +99,18 @@ final class Messages {
         } else {
             @Nullable Object[] arguments;
             try {
-                arguments = handler.signature().readArguments(event.getInput().getValue(), codec);
+                arguments = contracts
+                        .readerOf(handler)
+                        .readArguments(
+                                event.getInlayCall().getStamp(),
+                                event.getInput().getValue(),
+                                codec);
+            } catch (NotUnderstoodException e) {
+                if (updateId.isEmpty() || isForThisVersion(event)) {
+                    throw abort.raise(SignatureReader.stall(describe(event), e));
+                }
+                refuse(event, place, "would be misread, because " + e.reason());
+                return;
             } catch (CodecException e) {
                 refuse(event, place, "does not fit the parameters of its method: " + e.getMessage());
                 return;
@@ -100,11 +123,27 @@ final class Messages {
         }
     }
 
-    /** A sender that has a class of this version knows better, so it is this code that is outdated. Other senders must not stall a workflow. */
+    private static String describe(EventRaisedEvent event) {
+        return "the event '" + event.getName().replaceAll("\\p{Cntrl}", " ") + "'";
+    }
+
+    /** Then it is this code that is outdated. */
+    private boolean isForThisVersion(EventRaisedEvent event) {
+        return journal.isReplaying() || event.getInlayCall().getVersion() == type.version();
+    }
+
+    /** The caller of an update gets a reply, but that of a signal was told that it has arrived. Senders without a class must not stall a workflow. */
     private void refuse(EventRaisedEvent event, int place, String problem) {
-        String text = "the event '" + event.getName().replaceAll("\\p{Cntrl}", " ") + "' " + problem;
-        if (journal.isReplaying() || event.getInlayCall().getVersion() == type.version()) {
+        String text = describe(event) + " " + problem;
+        MethodCall call = event.getInlayCall();
+        if (isForThisVersion(event)) {
             throw abort.mismatch(text);
+        } else if (call.getUpdateId().isEmpty() && SignalCheck.mustArrive(call, type, contracts)) {
+            throw abort.raise(new StuckException(
+                    StuckReason.MISMATCH,
+                    "it runs version " + type.version() + ", but was sent a signal of version " + call.getVersion()
+                            + ": " + text + " (cure: give " + type.type().getSimpleName()
+                            + " a method that takes the signal, or terminate the workflow)"));
         }
         LoggerFactory.getLogger("dapr.runtime.wfengine")
                 .warn("The workflow '{}' ignores an event: {}", run.instanceId(), text);

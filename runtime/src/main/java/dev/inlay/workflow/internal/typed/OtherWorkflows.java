@@ -76,7 +76,11 @@ record OtherWorkflows(Run run, RunParts parts, Catalog catalog, JsonCodec codec)
                 isProtected,
                 parts.tasks()
                         .activity(
-                                activity, "", signature.writeArguments(arguments, codec), ActivityOptions.defaults()));
+                                activity,
+                                "",
+                                signature.writeArguments(arguments, codec),
+                                "",
+                                ActivityOptions.defaults()));
         parts.branches().add(call);
         String refusal = String.valueOf(signature.readResult(parts.resultOf(call), codec));
         if (!refusal.isEmpty() && activity.equals(MessageActivities.SIGNAL) && call.owner().isCompensating) {

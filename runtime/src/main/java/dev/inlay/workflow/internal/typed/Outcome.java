@@ -17,7 +17,14 @@ final class Outcome {
     private final List<Runnable> listeners = new ArrayList<>(0);
     private long rank;
     private @Nullable String json;
+    private String stamp = "";
     private @Nullable Supplier<WorkflowFailure> failure;
+
+    /** @param writer the stamp of the code that has written the result */
+    void complete(String result, String writer) {
+        stamp = writer;
+        complete(result);
+    }
 
     void complete(String result) {
         json = result;
@@ -56,6 +63,11 @@ final class Outcome {
 
     boolean hasFailed() {
         return failure != null;
+    }
+
+    /** Of the result; empty if it has none. */
+    String stamp() {
+        return stamp;
     }
 
     /** The result, or else the failure is thrown. */

@@ -23,12 +23,14 @@ final class Recorder {
 
     /**
      * @param input the arguments, as JSON
+     * @param stamp of the hosted method that has these parameters; empty if there is none
      * @param stack of a query or an update
      */
     record Call(
             WorkflowClass type,
             WorkflowClass.Handler handler,
             String input,
+            String stamp,
             @Nullable CallStack stack) {}
 
     private record Invocation(
@@ -126,7 +128,12 @@ final class Recorder {
         checkSize(StringValue.of(input), maxBytes);
         // Otherwise they would stall the workflow, where no caller sees it.
         handler.signature().readArguments(input, catalog.codec());
-        return new Call(described, handler, input, invocations.get(0).stack());
+        return new Call(
+                described,
+                handler,
+                input,
+                catalog.readerOf(described, handler).stamp(),
+                invocations.get(0).stack());
     }
 
     static void checkSize(StringValue input, int maxBytes) {

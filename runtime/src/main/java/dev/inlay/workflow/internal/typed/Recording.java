@@ -1,5 +1,6 @@
 package dev.inlay.workflow.internal.typed;
 
+import dev.inlay.protocol.internal.workflow.FailureAnswer;
 import dev.inlay.protocol.internal.workflow.HistoryEvent;
 import dev.inlay.protocol.internal.workflow.StepNotes;
 import dev.inlay.protocol.internal.workflow.StopReason;
@@ -37,6 +38,9 @@ final class Recording {
     final Set<Integer> skippedEvents = new HashSet<>();
     final List<UpdateReply> replies = new ArrayList<>();
     final List<String> patches = new ArrayList<>();
+
+    /** By their calls. */
+    final Map<Integer, List<FailureAnswer>> failureAnswers = new HashMap<>();
 
     /** Empty before the first step. */
     final String version;
@@ -90,6 +94,11 @@ final class Recording {
                 stoppedTasks.putAll(notes.getStoppedTasksMap());
                 postponedResults.putAll(notes.getPostponedResultsMap());
                 replies.addAll(notes.getRepliesList());
+                for (FailureAnswer answer : notes.getFailureAnswersList()) {
+                    failureAnswers
+                            .computeIfAbsent(answer.getCall(), absent -> new ArrayList<>())
+                            .add(answer);
+                }
             }
         }
         this.version = named;

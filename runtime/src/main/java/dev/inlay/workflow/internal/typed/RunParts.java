@@ -10,7 +10,8 @@ record RunParts(
         Branches branches,
         Tasks tasks,
         Cancellation cancellation,
-        RunEnd end) {
+        RunEnd end,
+        FailureAnswers failures) {
 
     /** Waits for the call. Returns its JSON, or throws its failure, or the cancellation that has caused that. */
     String resultOf(OpenCall call) {

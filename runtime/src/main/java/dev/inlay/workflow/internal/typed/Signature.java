@@ -88,6 +88,15 @@ record Signature(Method method, List<Type> parameters, Type result, ReturnStyle 
         return method.getName() + Arrays.toString(method.getParameterTypes());
     }
 
+    boolean hasTypesOf(Signature other) {
+        return parameters.equals(other.parameters) && result.equals(other.result);
+    }
+
+    /** Spring calls the setters of a bean, with objects that are no data. */
+    boolean isSetter() {
+        return !hasResult() && method.getName().matches("set\\p{Lu}.*");
+    }
+
     boolean hasResult() {
         return result != void.class && result != Void.class;
     }
@@ -98,6 +107,10 @@ record Signature(Method method, List<Type> parameters, Type result, ReturnStyle 
         for (int i = 0; i < parameters.size(); i++) {
             values.add(codec.encode(Objects.requireNonNull(arguments)[i], parameters.get(i)));
         }
+        return join(values);
+    }
+
+    static String join(List<byte[]> values) {
         return values.isEmpty()
                 ? ""
                 : new String(values.size() == 1 ? values.get(0) : JsonText.list(values), StandardCharsets.UTF_8);

@@ -3,6 +3,7 @@ package dev.inlay.workflow.internal.typed;
 import com.google.protobuf.StringValue;
 import dev.inlay.protocol.internal.workflow.CreateChildWorkflowAction;
 import dev.inlay.protocol.internal.workflow.CreateTimerAction;
+import dev.inlay.protocol.internal.workflow.RunCall;
 import dev.inlay.protocol.internal.workflow.TimerOriginCreateTimer;
 import dev.inlay.protocol.internal.workflow.WorkflowAction;
 import dev.inlay.workflow.ActivityOptions;
@@ -19,9 +20,17 @@ final class Tasks {
     private final Dispatcher dispatcher;
     private final Branches branches;
     private final Retries retries;
+    private final FailureAnswers failures;
     private boolean isAdmitted;
 
-    Tasks(Run run, Journal journal, Dispatcher dispatcher, Branches branches, ExecutorVersion version) {
+    Tasks(
+            Run run,
+            Journal journal,
+            Dispatcher dispatcher,
+            Branches branches,
+            ExecutorVersion version,
+            FailureAnswers failures) {
+        this.failures = failures;
         this.retries = new Retries(journal, version);
         this.run = run;
         this.journal = journal;
@@ -30,33 +39,34 @@ final class Tasks {
     }
 
     /** @param appId empty for this application */
-    ActivityCall activity(ActivityMethod activity, String appId, String input, ActivityOptions options) {
+    ActivityCall activity(ActivityMethod activity, String appId, String input, String stamp, ActivityOptions options) {
         return begin(new ActivityCall.Request(
-                activity.with(options), appId, input, branches.current().isCompensating, options));
+                activity.with(options), appId, input, stamp, branches.current().isCompensating, options));
     }
 
     /** For an activity of Inlay itself, which the {@code @Run} method owns. */
     Outcome ownActivity(ActivityMethod activity, String input) {
-        ActivityCall call = activity(activity, "", input, ActivityOptions.defaults());
+        ActivityCall call = activity(activity, "", input, "", ActivityOptions.defaults());
         branches.add(new OpenCall(call.taskId(), branches.root, false, call));
         return call.outcome();
     }
 
     private ActivityCall begin(ActivityCall.Request request) {
-        ActivityCall call = new ActivityCall(request, journal, dispatcher, retries);
+        ActivityCall call = new ActivityCall(request, journal, dispatcher, retries, failures);
         call.outcome().onEnd(() -> retries.stalled.remove(call));
         call.begin(run);
         return call;
     }
 
     /** @param id empty for one that no other child of this workflow has, also in another run */
-    ChildCall child(WorkflowClass type, String id, String input) {
+    ChildCall child(WorkflowClass type, RunCall call, String id, String input) {
         String childId = journal.isDecided() && journal.nextRecorded().hasChildWorkflowInstanceCreated()
                 ? journal.nextRecorded().getChildWorkflowInstanceCreated().getInstanceId()
                 : id.isEmpty() ? ChildIds.of(run.instanceId(), run.generation(), journal.nextId()) : id;
         WorkflowAction.Builder action = WorkflowAction.newBuilder();
         CreateChildWorkflowAction.Builder child = action.getCreateChildWorkflowBuilder()
-                .setName(type.name())
+                .setName(journal.nameOfChild(type.storedName()))
+                .setInlayRunCall(call)
                 .setInstanceId(childId)
                 .setInlayNeedsNewId(!id.isEmpty())
                 .setInlaySkipsQueue(isAdmitted || run.start().getInlaySkipsQueue());
@@ -66,7 +76,7 @@ final class Tasks {
         if (!type.appId().isEmpty()) {
             action.getRouterBuilder().setTargetAppID(type.appId());
         }
-        return new ChildCall(action, dispatcher, this::begin);
+        return new ChildCall(action, dispatcher, failures, this::begin);
     }
 
     /** Returns its id. */

@@ -13,6 +13,7 @@ import java.lang.reflect.Constructor;
 import java.lang.reflect.Method;
 import java.lang.reflect.Modifier;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -30,19 +31,28 @@ final class WorkflowClass {
             List.of(Run.class, Signal.class, Update.class, Query.class);
 
     /** @param kind its annotation */
-    record Handler(Class<? extends Annotation> kind, String name, Signature signature) {}
+    record Handler(Class<? extends Annotation> kind, StoredName storedName, Signature signature) {
+
+        String name() {
+            return storedName.written();
+        }
+    }
 
     private final Class<?> type;
     private final Workflow annotation;
+    private final StoredName storedName;
     private final Handler run;
     private final @Nullable Duration timeout;
     private final Map<String, Handler> byKey = new HashMap<>();
 
     /** Dapr's SDKs ignore the case of an event's name. */
-    private final Map<String, Handler> byEvent = new TreeMap<>(String.CASE_INSENSITIVE_ORDER);
+    private final NameTable<Handler> byEvent = new NameTable<>(new TreeMap<>(String.CASE_INSENSITIVE_ORDER));
 
-    /** @throws InvalidWorkflowException if it cannot be used */
-    WorkflowClass(Class<?> type, AnnotationReader reader) {
+    /**
+     * @param writesMangling whether new events get the names of Kotlin's functions as they are compiled
+     * @throws InvalidWorkflowException if it cannot be used
+     */
+    WorkflowClass(Class<?> type, AnnotationReader reader, boolean writesMangling) {
         Workflow found = type.getAnnotation(Workflow.class);
         if (found == null) {
             throw new InvalidWorkflowException(type, "it lacks the annotation @Workflow");
@@ -54,12 +64,24 @@ final class WorkflowClass {
         Catalog.checkAllowsProxy(type);
         this.type = type;
         this.annotation = found;
+        this.storedName = StoredName.of(nameOf(type, found), List.of(found.formerNames()));
         try {
             this.timeout = ActivityMethod.optionalDuration("timeout", reader.resolve(found.timeout()));
         } catch (IllegalArgumentException e) {
             throw new InvalidWorkflowException(type, "in @Workflow, " + e.getMessage());
         }
-        addMethods(type);
+        List<Method> methods = new ArrayList<>();
+        collectHandlers(type, methods);
+        List<Method> events = methods.stream()
+                .filter(method -> method.isAnnotationPresent(Signal.class) || method.isAnnotationPresent(Update.class))
+                .toList();
+        for (Method method : methods) {
+            for (Class<? extends Annotation> kind : KINDS) {
+                if (method.isAnnotationPresent(kind) && !byKey.containsKey(Signature.keyOf(method))) {
+                    add(new Handler(kind, nameOf(method, events, writesMangling), Signature.of(type, method)));
+                }
+            }
+        }
         List<Handler> runs =
                 byKey.values().stream().filter(each -> each.kind() == Run.class).toList();
         if (runs.size() != 1) {
@@ -68,30 +90,44 @@ final class WorkflowClass {
         this.run = runs.get(0);
     }
 
-    private void addMethods(Class<?> owner) {
-        for (Method method : owner.getDeclaredMethods()) {
-            for (Class<? extends Annotation> kind : KINDS) {
-                if (method.isAnnotationPresent(kind)
-                        && !method.isSynthetic()
-                        && !byKey.containsKey(Signature.keyOf(method))) {
-                    add(new Handler(kind, nameOf(method), Signature.of(type, method)));
-                }
-            }
-        }
+    /** Those of a class come before the ones that they override. */
+    private static void collectHandlers(Class<?> owner, List<Method> found) {
+        Stream.of(owner.getDeclaredMethods())
+                .filter(method -> !method.isSynthetic() && KINDS.stream().anyMatch(method::isAnnotationPresent))
+                .forEach(found::add);
         Stream.concat(Stream.ofNullable(owner.getSuperclass()), Stream.of(owner.getInterfaces()))
-                .forEach(this::addMethods);
+                .forEach(parent -> collectHandlers(parent, found));
     }
 
-    private static String nameOf(Method method) {
+    private static StoredName nameOf(Method method, List<Method> events, boolean writesMangling) {
         Signal signal = method.getAnnotation(Signal.class);
         Update update = method.getAnnotation(Update.class);
         String given = signal != null ? signal.value() : update != null ? update.value() : "";
-        return given.isEmpty() ? method.getName() : given;
+        List<String> former = signal != null
+                ? List.of(signal.formerNames())
+                : update != null ? List.of(update.formerNames()) : List.of();
+        String declared = given.isEmpty() ? StoredName.inSource(method, events) : given;
+        return new StoredName(
+                given.isEmpty() && writesMangling ? method.getName() : declared,
+                declared,
+                former,
+                StoredName.isKotlin(method));
+    }
+
+    /** One of its names that is reserved, or that another method has; null if there is none. */
+    private @Nullable String addEvent(Handler handler) {
+        for (String name : handler.storedName().all()) {
+            if (name.startsWith(RESERVED_PREFIX)) {
+                return name;
+            }
+        }
+        return byEvent.add(handler.storedName(), handler);
     }
 
     private void add(Handler handler) {
         Signature signature = handler.signature();
         boolean isEvent = handler.kind() == Signal.class || handler.kind() == Update.class;
+        String unusableName = isEvent ? addEvent(handler) : null;
         String problem = null;
         if (signature.style() != ReturnStyle.VALUE) {
             problem =
@@ -100,9 +136,8 @@ final class WorkflowClass {
             problem = "has a result (expected: void, or @Update)";
         } else if (handler.kind() != Signal.class && handler.kind() != Run.class && !signature.hasResult()) {
             problem = "has no result (expected: one, or @Signal)";
-        } else if (isEvent
-                && (handler.name().startsWith(RESERVED_PREFIX) || byEvent.put(handler.name(), handler) != null)) {
-            problem = "has the name '" + handler.name()
+        } else if (unusableName != null) {
+            problem = "has the name '" + unusableName
                     + "' (expected: one that no other signal or update has, without the prefix " + RESERVED_PREFIX
                     + ")";
         }
@@ -120,7 +155,11 @@ final class WorkflowClass {
     }
 
     String name() {
-        return nameOf(type, annotation);
+        return storedName.written();
+    }
+
+    StoredName storedName() {
+        return storedName;
     }
 
     static String nameOf(Class<?> type, Workflow annotation) {
@@ -145,6 +184,14 @@ final class WorkflowClass {
 
     Signature run() {
         return run.signature();
+    }
+
+    Handler runHandler() {
+        return run;
+    }
+
+    Stream<Handler> handlers() {
+        return byKey.values().stream();
     }
 
     Stream<Signature> signatures() {

@@ -6,6 +6,7 @@ import static org.awaitility.Awaitility.await;
 import com.google.protobuf.StringValue;
 import dev.inlay.codec.JsonCodec;
 import dev.inlay.internal.call.AnnotationReader;
+import dev.inlay.internal.contract.Contracts;
 import dev.inlay.protocol.internal.workflow.ActivityResponse;
 import dev.inlay.protocol.internal.workflow.CompleteWorkflowAction;
 import dev.inlay.protocol.internal.workflow.EventRaisedEvent;
@@ -14,6 +15,7 @@ import dev.inlay.protocol.internal.workflow.HistoryEvent;
 import dev.inlay.protocol.internal.workflow.TaskFailureDetails;
 import dev.inlay.time.TimeSource;
 import dev.inlay.time.internal.DetachedThreads;
+import dev.inlay.workflow.internal.LabContractStore;
 import dev.inlay.workflow.internal.core.Commit;
 import dev.inlay.workflow.internal.core.Events;
 import dev.inlay.workflow.internal.core.Instance;
@@ -101,8 +103,12 @@ class GeneratedProgramTests {
     private final class Driver {
 
         final Instance instance = new Instance("w");
-        private final Catalog catalog =
-                new Catalog(INTERFACES, new Values(JSON, "app", true), threads, AnnotationReader.PLAIN);
+        private final Catalog catalog = new Catalog(
+                INTERFACES,
+                new Values(JSON, "app", true),
+                threads,
+                AnnotationReader.PLAIN,
+                new WorkflowContracts(new Contracts(new LabContractStore(), JSON, TimeSource.system()), JSON));
         private final Executions executions;
         private final NavigableMap<Integer, List<HistoryEvent>> due = new TreeMap<>();
         private final List<String> effects = new ArrayList<>();

@@ -19,6 +19,7 @@ import org.springframework.boot.autoconfigure.AutoConfiguration;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingBean;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnProperty;
 import org.springframework.context.annotation.Bean;
+import org.springframework.context.annotation.DependsOn;
 import org.springframework.context.annotation.Import;
 import org.springframework.context.annotation.Lazy;
 import org.springframework.core.env.Environment;
@@ -37,8 +38,10 @@ public class InlayWorkflowAutoConfiguration {
                 types.stream().<Class<?>>map(WorkflowType::type).toList(), beans, environment);
     }
 
+    /** The names of Kotlin's functions depend on whether the contract is strict. */
     @Bean
     @Lazy
+    @DependsOn("inlayContractLifecycle")
     BeanWorkflows inlayBeanWorkflows(
             InlayRuntime runtime,
             InlayProperties properties,

@@ -21,7 +21,7 @@ import reactor.core.publisher.Mono;
 /** Routes calls with a stream of responses, as Dapr's {@code CallActorStream}. They hold no turn, so they never delay a move. Thread-safe. */
 final class ActorStreams {
 
-    /** What an open stream holds, in bytes. */
+    /** What an open stream holds beside the body of its request, in bytes. */
     private static final int STREAM_SIZE = 10 << 10;
 
     private static final Backoff RECONNECT = new Backoff(Duration.ofMillis(100), Duration.ofSeconds(10), 2);
@@ -84,7 +84,9 @@ final class ActorStreams {
                         ? here(actor, request).materialize()
                         : Flux.error(ActorRouter::moved))
                 .dematerialize();
-        return Flux.using(() -> budget.permit(actor, STREAM_SIZE), permit -> responses, RefCountedPermit::release);
+        byte[] body = request.body().bufferedBytes();
+        long bytes = STREAM_SIZE + (body == null ? 0L : body.length);
+        return Flux.using(() -> budget.permit(actor, bytes), permit -> responses, RefCountedPermit::release);
     }
 
     private Flux<InvokeResponse> here(ActorKey actor, InvokeRequest request) {

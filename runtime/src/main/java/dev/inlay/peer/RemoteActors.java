@@ -15,6 +15,7 @@ import dev.inlay.protocol.internal.peer.ServiceInvocationGrpc;
 import io.grpc.Channel;
 import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
+import java.util.Objects;
 import reactor.core.publisher.Flux;
 import reactor.core.publisher.Mono;
 
@@ -55,10 +56,11 @@ public final class RemoteActors implements OutgoingActorCalls {
     @Override
     public Flux<InvokeResponse> stream(
             PeerAddress address, String appId, String type, String id, InvokeRequest request) {
+        byte[] body = Objects.requireNonNullElse(request.body().bufferedBytes(), new byte[0]);
         return Flux.defer(() -> ReactiveCalls.stream(
                         channel(address, appId),
                         ServiceInvocationGrpc.getCallActorStreamMethod(),
-                        RequestEnvelope.withData(request, new byte[0]).toBuilder()
+                        RequestEnvelope.withData(request, body).toBuilder()
                                 .setActor(Actor.newBuilder().setActorType(type).setActorId(id))
                                 .build()))
                 .onBackpressureLatest()

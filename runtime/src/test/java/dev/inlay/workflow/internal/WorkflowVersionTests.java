@@ -186,6 +186,24 @@ class WorkflowVersionTests {
         assertThat(beans.result("changed")).isEqualTo("first");
     }
 
+    @Test
+    void eachVersionHasItsOwnEntriesInTheContract() {
+        beans.deploy(CompiledCode.of(NEW));
+
+        assertThat(lab.instances.get(0).contracts.entries())
+                .map(Object::toString)
+                .containsExactly(
+                        "activity Till.charge",
+                        "signal Purchase.approve",
+                        "signal Purchase.remind",
+                        "signal Purchase@2.approve",
+                        "signal Purchase@2.withdraw",
+                        "update Purchase@2.discount",
+                        "workflow Agent",
+                        "workflow Purchase",
+                        "workflow Purchase@2");
+    }
+
     private void openVersion1() {
         beans.deploy(CompiledCode.of(OLD));
         beans.send(beans.calls(0, "First").start("w", "''"));

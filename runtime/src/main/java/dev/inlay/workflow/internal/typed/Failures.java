@@ -135,8 +135,10 @@ public final class Failures {
         List<String> names = new ArrayList<>();
         String type = typeOf(failure);
         if (type.equals(failure.getClass().getName())) {
-            for (Class<?> each = failure.getClass(); !isOfJdk(each.getName()); each = each.getSuperclass()) {
-                names.add(each.getSuperclass().getName());
+            Class<?> each = failure.getClass();
+            while (!isOfJdk(each.getName())) {
+                each = Objects.requireNonNull(each.getSuperclass());
+                names.add(each.getName());
             }
         }
         return names;

@@ -17,6 +17,8 @@ import dev.inlay.workflow.WorkflowFailure;
 import io.zonky.test.db.postgres.embedded.EmbeddedPostgres;
 import java.io.IOException;
 import java.time.Duration;
+import java.util.List;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -117,6 +119,43 @@ class WorkflowsAcrossApplicationsTests {
         }
     }
 
+    @Workflow
+    static class Reservation {
+
+        private final RemoteStock stock;
+
+        Reservation(RemoteStock stock) {
+            this.stock = stock;
+        }
+
+        @Run
+        public int run(int count) {
+            return stock.reserve("tea", count);
+        }
+    }
+
+    /** An instance of the warehouse that lacks the activities. */
+    @ImportAutoConfiguration({
+        InlayAutoConfiguration.class,
+        InlayPostgresAutoConfiguration.class,
+        InlayWorkflowAutoConfiguration.class
+    })
+    static class Office {
+
+        @Bean
+        WorkflowType reservation() {
+            return new WorkflowType(Reservation.class);
+        }
+    }
+
+    static class OfficeWithStock extends Office {
+
+        @Bean
+        Stock stock() {
+            return new Stock();
+        }
+    }
+
     private static ConfigurableApplicationContext start(Class<?> type, String appId, EmbeddedPostgres postgres) {
         return new SpringApplicationBuilder(type)
                 .web(WebApplicationType.NONE)
@@ -150,6 +189,26 @@ class WorkflowsAcrossApplicationsTests {
                 assertThat(workflows.result("early", String.class)).isEqualTo("2 tea shipped");
                 assertThat(workflows.result("refused", String.class)).isEqualTo("sold out");
             }
+        }
+    }
+
+    @Test
+    @SuppressWarnings("try") // The second instance only has to run.
+    void anInstanceThatLacksAnActivityLetsAnotherOneOfItsApplicationRunIt() throws IOException {
+        try (EmbeddedPostgres postgres = EmbeddedPostgres.builder()
+                        .setPGStartupWait(Duration.ofMinutes(1))
+                        .start();
+                ConfigurableApplicationContext lacking = start(Office.class, "warehouse", postgres);
+                ConfigurableApplicationContext complete = start(OfficeWithStock.class, "warehouse", postgres)) {
+            BlockingWorkflowClient workflows =
+                    lacking.getBean(WorkflowClient.class).blocking();
+            List<Integer> counts = IntStream.range(0, 16).boxed().toList();
+
+            counts.forEach(
+                    count -> workflows.start(Reservation.class, "r" + count, reservation -> reservation.run(count)));
+
+            assertThat(counts.stream().map(count -> workflows.result("r" + count, Integer.class)))
+                    .containsExactlyElementsOf(counts);
         }
     }
 }

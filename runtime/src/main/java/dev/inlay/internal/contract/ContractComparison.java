@@ -53,7 +53,7 @@ public final class ContractComparison {
         String keep = "if it was removed, keep it until its stored work has ended";
         String rename = "if it was renamed, add its old name to the formerNames of its annotation; " + keep;
         return switch (kind) {
-            case SCHEDULE, LISTENER -> null;
+            case SCHEDULE, LISTENER, WORKFLOW_VALUE -> null;
             case TASK -> new Harm(change, "its stored tasks wait", rename, true);
             case JOB -> new Harm(change, "its jobs wait for an hour, and then fail", rename, true);
             case REMINDER -> new Harm(change, "its stored reminders do not fire", rename, true);

@@ -31,7 +31,8 @@ final class ContractHistory {
     private static final int FORMAT = 1;
 
     /** @param entry null if a later release has added its kind */
-    private record Version(String key, Object document, @Nullable ContractEntry entry, int bytes) {
+    private record Version(
+            String key, Object document, @Nullable ContractEntry entry, int bytes) {
 
         static Version of(ContractEntry entry) {
             return of(entry.key(), ContractDocuments.write(entry), entry);
@@ -118,8 +119,8 @@ final class ContractHistory {
 
     /** The oldest go first. Their work is then read as work without a description. */
     private static List<Version> evict(List<Version> versions, Set<String> kept) {
-        Map<String, Long> counts = versions.stream()
-                .collect(Collectors.groupingBy(Version::key, HashMap::new, Collectors.counting()));
+        Map<String, Long> counts =
+                versions.stream().collect(Collectors.groupingBy(Version::key, HashMap::new, Collectors.counting()));
         long bytes = versions.stream().mapToLong(Version::bytes).sum();
         List<Version> remaining = new ArrayList<>();
         for (Version version : versions) {

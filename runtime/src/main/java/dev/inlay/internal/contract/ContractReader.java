@@ -125,6 +125,54 @@ public final class ContractReader {
         }
     }
 
+    /** Whether no value without a stamp needs a check, because no known version can have written a harmful one. */
+    public boolean readsAllValues() {
+        return declaration.value() == null
+                || (contracts.loading(null) == null
+                        && readings().of(Slot.VALUE, null).isEmpty());
+    }
+
+    /** As {@link #checkValueNow} without a stamp, but fields that a newer version has added are no reason to wait. */
+    public void checkKnownFieldsNow(byte[] json) {
+        Type type = declaration.value();
+        if (type != null && json.length > 0) {
+            List<VersionReading> candidates = readings().of(Slot.VALUE, null).stream()
+                    .map(VersionReading::ofKnownFields)
+                    .toList();
+            check(candidates, Slot.VALUE, List.of(json), List.of(type));
+        }
+    }
+
+    /** As {@link #checkKnownFieldsNow}, for a value that the caller will write again. Returns null if it has no newer fields. */
+    public @Nullable NewerFields checkKeepingNewerFieldsNow(byte[] json) {
+        Type type = declaration.value();
+        List<VersionReading> candidates = readings().of(Slot.VALUE, null);
+        if (type == null || candidates.isEmpty()) {
+            return null;
+        }
+        checkKnownFieldsNow(json);
+        List<Difference> fields = candidates.stream()
+                .flatMap(reading -> reading.newerFields().stream())
+                .distinct()
+                .toList();
+        if (fields.isEmpty() || NewerFields.firstIn(json, fields, 0) == null) {
+            return null;
+        }
+        return new NewerFields(fields, json, codec.encode(codec.decode(json, type), type), this::cannotKeep);
+    }
+
+    private void cannotKeep(Difference field) {
+        String reason = field.problem() + " and cannot keep in an element that it has changed or moved";
+        String cure = "deploy the newer version, which has stored it; " + field.cure();
+        if (!contracts.isStrict()) {
+            contracts.reports().misreads(entry(), reason, cure);
+            return;
+        }
+        NotUnderstoodException refusal = new NotUnderstoodException(entry().key(), reason, cure, false, true);
+        contracts.reports().waits(entry(), refusal);
+        throw refusal;
+    }
+
     private List<byte[]> byPosition(List<byte[]> stored) {
         int count = declaration.parameters().size();
         if (stored.size() >= count) {

@@ -96,8 +96,8 @@ record Difference(Type type, ValuePath path, String name, List<String> others, b
 
     /** The change of the reader's code that lets it go on. */
     String cure() {
-        String ignore = "annotate the " + (isParameter ? "method" : "class") + " with @JsonIgnoreProperties(\"" + name
-                + "\")";
+        String ignore =
+                "annotate the " + (isParameter ? "method" : "class") + " with @JsonIgnoreProperties(\"" + name + "\")";
         return switch (type) {
             case ADDED, REQUIRED -> "make the " + noun() + " optional, or give it a default";
             case REMOVED, REJECTED -> "if the value is not needed, " + ignore;

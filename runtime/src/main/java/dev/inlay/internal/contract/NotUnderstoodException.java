@@ -11,7 +11,11 @@ public final class NotUnderstoodException extends RuntimeException {
     private final boolean dropsOnly;
 
     NotUnderstoodException(String subject, String reason, String cure, boolean isUnderstoodByPeer, boolean dropsOnly) {
-        super("stored work of the " + subject + " waits, because " + reason + " (cure: " + cure + ")", null, false, false);
+        super(
+                "stored work of the " + subject + " waits, because " + reason + " (cure: " + cure + ")",
+                null,
+                false,
+                false);
         this.reason = reason;
         this.cure = cure;
         this.isUnderstoodByPeer = isUnderstoodByPeer;

@@ -50,7 +50,9 @@ final class ShapeComparison {
             compare(from.key(), to.key(), path.then(ValuePath.Each.KEY));
             compare(from.value(), to.value(), path.then(ValuePath.Each.VALUE));
         } else if (written instanceof Shape.Constants from && reader instanceof Shape.Constants to) {
-            Stream.concat(from.aliases().keySet().stream(), from.aliases().values().stream().flatMap(List::stream))
+            Stream.concat(
+                            from.aliases().keySet().stream(),
+                            from.aliases().values().stream().flatMap(List::stream))
                     .filter(constant -> !to.reads(constant))
                     .forEach(constant -> add(Type.UNKNOWN_CONSTANT, path, constant, List.of()));
         } else if (written instanceof Shape.Choice from
@@ -72,7 +74,8 @@ final class ShapeComparison {
                 compare(field.shape(), target.shape(), path.then(new ValuePath.Into(field.name(), target.name())));
                 // Values from before the alias may still be stored.
                 field.aliases().stream()
-                        .filter(alias -> reader.readerOf(alias) == null && !reader.ignored().contains(alias))
+                        .filter(alias -> reader.readerOf(alias) == null
+                                && !reader.ignored().contains(alias))
                         .forEach(alias -> add(Type.RENAMED, path, alias, List.of(target.name())));
             } else if (!reader.ignored().contains(field.name())) {
                 removed.add(field.name());

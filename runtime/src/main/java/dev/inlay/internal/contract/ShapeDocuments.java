@@ -33,9 +33,8 @@ final class ShapeDocuments {
 
     /** The shapes of an entry. */
     static Map<String, Object> write(Shape.Fields parameters, @Nullable Shape value) {
-        Map<String, Object> document = parameters.equals(Shape.Fields.NONE)
-                ? new LinkedHashMap<>()
-                : writeFields(parameters, PARAMETERS);
+        Map<String, Object> document =
+                parameters.equals(Shape.Fields.NONE) ? new LinkedHashMap<>() : writeFields(parameters, PARAMETERS);
         if (value != null) {
             document.put(VALUE, write(value));
         }

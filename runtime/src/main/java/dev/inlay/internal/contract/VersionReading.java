@@ -61,6 +61,27 @@ final class VersionReading {
                 .toList();
     }
 
+    private VersionReading(VersionReading whole, List<Difference> differences) {
+        this.writer = whole.writer;
+        this.reader = whole.reader;
+        this.slot = whole.slot;
+        this.isNewer = whole.isNewer;
+        this.written = whole.written;
+        this.differences = differences;
+    }
+
+    /** The fields that a newer writer has added, and that the reader skips. */
+    List<Difference> newerFields() {
+        return differences.stream().filter(each -> each.type() == Type.REMOVED).toList();
+    }
+
+    /** The reading of all but the {@link #newerFields}. */
+    VersionReading ofKnownFields() {
+        return new VersionReading(
+                this,
+                differences.stream().filter(each -> each.type() != Type.REMOVED).toList());
+    }
+
     /** If one deployment has only removed the field, those that were added by others are not its successors. */
     private static Difference unlessRemovedAlone(Difference renamed, List<ContractEntry> steps, Slot slot) {
         for (int i = 1; i < steps.size() && steps.size() > 2; i++) {

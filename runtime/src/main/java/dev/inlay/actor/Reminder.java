@@ -16,6 +16,9 @@ import java.lang.annotation.Target;
  * without {@link ActorState} gets the reminder with its first call. If the annotation has no time, the actor creates
  * the reminder with {@code createReminder} of its {@link ActorContext}.
  *
+ * <p>If a later version edits the times, the calls that are still to come follow the edit from the next activation of
+ * the actor. A call that has been made is not made again, even if the annotation is removed and added again.
+ *
  * <p>The method may have one parameter for the data of the reminder. If the method throws an exception, it is retried
  * every ten seconds until it succeeds. It can also be called twice for one due time if an instance fails, so it must be
  * idempotent.
@@ -31,6 +34,15 @@ public @interface Reminder {
      * @return the name, or an empty string for the name of the method
      */
     String name() default "";
+
+    /**
+     * The names that the reminder had in earlier versions of the class. Reminders that are stored under these names
+     * call this method, and one that has fired under a former name does not fire again. Keep the names as long as
+     * actors of those versions exist.
+     *
+     * @return the former names, or none
+     */
+    String[] formerNames() default {};
 
     /**
      * The time of the first call.

@@ -1,5 +1,6 @@
 package dev.inlay.actor.typed;
 
+import dev.inlay.actor.ActorHost.TriggerResult;
 import dev.inlay.actor.ActorKey;
 import dev.inlay.actor.RawActorClient;
 import dev.inlay.actor.RawActorClient.StateChange;
@@ -47,7 +48,11 @@ final class Activation {
      * @param client the client for state, reminders and timers
      */
     record Environment(
-            RawActorClient client, MethodRunner runner, ActorDependencies dependencies, ActorMessaging messaging) {
+            RawActorClient client,
+            MethodRunner runner,
+            ActorDependencies dependencies,
+            ActorMessaging messaging,
+            ActorContracts contracts) {
 
         ActorOutbox newOutbox(ActorKey actor) {
             return new ActorOutbox(actor, client, messaging);
@@ -74,14 +79,21 @@ final class Activation {
      * Creates the object of an actor, and what its class declares for it.
      *
      * @param stored the values of {@link ActorMemory#keys} that exist
+     * @param dueReminder the reminder whose trigger causes the activation; null if something else does
      */
     static Mono<Activation> create(
-            ActorKey key, ActorClass type, Map<String, StoredValue> stored, JsonCodec codec, Environment environment) {
+            ActorKey key,
+            ActorClass type,
+            Map<String, StoredValue> stored,
+            @Nullable String dueReminder,
+            JsonCodec codec,
+            Environment environment) {
         return Mono.deferContextual(caller -> {
             ActorMemory.Call turn;
             Activation created;
             try {
-                ActorMemory memory = new ActorMemory(key, type, codec, stored, environment.messaging());
+                ActorMemory memory =
+                        new ActorMemory(key, type, codec, stored, environment.messaging(), environment.contracts());
                 turn = memory.begin();
                 created = Objects.requireNonNull(
                         ApplicationCode.call(caller, () -> new Activation(key, type, memory, environment)));
@@ -92,7 +104,7 @@ final class Activation {
             ActorMethod callback = type.onActivate();
             Mono<Object> activated = callback == null ? Mono.empty() : created.run(callback, NO_ARGUMENTS);
             // An object whose activation has failed is not deactivated, but this one was activated.
-            Mono<Void> restored = created.memory.restoreDeclaredReminders(environment.client());
+            Mono<Void> restored = created.memory.restoreDeclaredReminders(environment.client(), dueReminder);
             return created.finish(turn, restored.then(activated), (result, unused) -> created, () -> {})
                     .onErrorResume(error -> error instanceof MethodFailure
                             ? Mono.error(error)
@@ -115,6 +127,21 @@ final class Activation {
                             .onErrorMap(MethodFailure::of)
                     : finish(memory.begin(), code, convert, onLost);
         });
+    }
+
+    /** As {@link #call}, for the trigger of a reminder, whose progress is saved with the other changes. */
+    Mono<TriggerResult> remind(String reminder, ActorMethod method, @Nullable Object[] arguments, Runnable onLost) {
+        if (memory.takeSuperseded(reminder)) {
+            return Mono.just(TriggerResult.CONTINUE);
+        }
+        Conversion<TriggerResult> counted = (result, codec) -> {
+            if (!method.isReadOnly()) {
+                memory.reminderCalled(reminder);
+            }
+            return TriggerResult.CONTINUE;
+        };
+        return call(method, arguments, counted, onLost)
+                .map(result -> memory.isLeftOver(reminder) ? TriggerResult.CANCEL : result);
     }
 
     private Mono<Object> run(ActorMethod method, @Nullable Object[] arguments) {
@@ -192,9 +219,9 @@ final class Activation {
         return outbox;
     }
 
-    /** See {@link DeclaredReminders#isLeftOver}. */
-    boolean isLeftOver(String reminder) {
-        return memory.isLeftOver(reminder);
+    /** See {@link DeclaredReminders#replace}. */
+    void replaceReminders(RemindersDocument written) {
+        memory.replaceReminders(written);
     }
 
     /** Releases the object after its last method has ended. */

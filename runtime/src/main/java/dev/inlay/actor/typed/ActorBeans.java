@@ -10,18 +10,21 @@ import dev.inlay.annotation.InternalApi;
 import dev.inlay.app.ReminderData;
 import dev.inlay.codec.GuardedCodec;
 import dev.inlay.codec.JsonCodec;
-import dev.inlay.error.ErrorMessages;
 import dev.inlay.error.InlayException;
 import dev.inlay.internal.call.BackgroundMethod;
 import dev.inlay.internal.call.ReminderMethods;
 import dev.inlay.internal.call.RunAbortedException;
 import dev.inlay.internal.call.StoredContext;
 import dev.inlay.internal.concurrent.Ending;
+import dev.inlay.internal.contract.Contracts;
+import dev.inlay.internal.contract.NotUnderstoodException;
 import dev.inlay.internal.schedule.UndeliveredException;
+import dev.inlay.job.internal.JobChanges;
 import dev.inlay.message.InvokeRequest;
 import dev.inlay.message.InvokeResponse;
 import dev.inlay.message.MessageHeaders;
 import dev.inlay.state.StoredValue;
+import dev.inlay.time.TimeSource;
 import dev.inlay.time.internal.CallerContext;
 import dev.inlay.time.internal.DetachedScheduler;
 import dev.inlay.time.internal.Handoff;
@@ -55,8 +58,11 @@ public final class ActorBeans implements ActorHost {
     private final JsonCodec codec;
     private final Responses responses;
     private final IdentityHashMap<ActorMethod, BackgroundMethod> reminders = new IdentityHashMap<>();
+    private final RemindersWithoutMethod withoutMethod;
     private final Activation.Environment environment;
     private final Map<ActorKey, ActiveObject> objects = new ConcurrentHashMap<>();
+
+    private final Function<ActorKey, ActiveObject> newObject = actor -> new ActiveObject(actor, null);
 
     /** The ends of the objects that were replaced, and may still run a method. */
     private final Map<ActiveObject, Mono<Void>> lost = new ConcurrentHashMap<>();
@@ -74,10 +80,10 @@ public final class ActorBeans implements ActorHost {
             JsonCodec codec,
             ActorDependencies dependencies,
             Scheduler blocking) {
-        this(types, client, codec, dependencies, blocking, ActorBeans::noClient);
+        this(types, client, codec, dependencies, blocking, ActorBeans::noClient, TimeSource.system(), null);
     }
 
-    private static Object noClient(Class<?> type) {
+    static Object noClient(Class<?> type) {
         throw new IllegalStateException("these actors have no runtime, which their events and jobs need");
     }
 
@@ -93,6 +99,26 @@ public final class ActorBeans implements ActorHost {
             ActorDependencies dependencies,
             Scheduler blocking,
             Function<Class<?>, Object> clients) {
+        this(
+                types,
+                client,
+                codec,
+                dependencies,
+                blocking,
+                clients,
+                clients.apply(JobChanges.class) instanceof JobChanges jobs ? jobs.time() : TimeSource.system(),
+                (Contracts) clients.apply(Contracts.class));
+    }
+
+    ActorBeans(
+            Collection<ActorClass> types,
+            RawActorClient client,
+            JsonCodec codec,
+            ActorDependencies dependencies,
+            Scheduler blocking,
+            Function<Class<?>, Object> clients,
+            TimeSource time,
+            @Nullable Contracts contracts) {
         this.types = types.stream()
                 .collect(Collectors.toUnmodifiableMap(ActorClass::name, Function.identity(), (one, other) -> {
                     throw new InvalidActorException(
@@ -104,6 +130,8 @@ public final class ActorBeans implements ActorHost {
         this.client = client;
         this.codec = new GuardedCodec(codec);
         this.responses = new Responses(this.codec);
+        ActorContracts declared = new ActorContracts(types, contracts, this.codec);
+        this.withoutMethod = new RemindersWithoutMethod(client, this.codec, time, declared::isReminderOfPeer);
         StoredContext stored = StoredContext.NONE;
         if (dependencies instanceof ReminderMethods background) {
             stored = background.storedContext();
@@ -117,7 +145,8 @@ public final class ActorBeans implements ActorHost {
                 client,
                 new MethodRunner(blocking, dependencies, reminders::get),
                 dependencies,
-                new ActorMessaging(clients, stored));
+                new ActorMessaging(clients, stored, time),
+                declared);
     }
 
     private ActorClass type(ActorKey actor) {
@@ -187,7 +216,7 @@ public final class ActorBeans implements ActorHost {
     private static void log(ActorKey actor, ActorMethod method, Throwable reason) {
         if (reason instanceof InterruptedException || reason instanceof RunAbortedException) {
             LOG.debug("The method {} of the actor {} was cancelled", method.name(), actor);
-        } else if (reason instanceof InlayException) {
+        } else if (reason instanceof InlayException || reason instanceof NotUnderstoodException) {
             LOG.warn("The method {} of the actor {} failed: {}", method.name(), actor, reason.getMessage());
         } else {
             LOG.warn("The method {} of the actor {} failed", method.name(), actor, reason);
@@ -197,7 +226,7 @@ public final class ActorBeans implements ActorHost {
     @Override
     public <T> Mono<T> admit(ActorKey actor, ActorTrigger trigger, Mono<T> delivery) {
         BackgroundMethod method = trigger.kind() == ActorTrigger.Kind.REMINDER
-                ? reminders.get(type(actor).reminders().methods().get(trigger.name()))
+                ? reminders.get(type(actor).reminders().method(trigger.name()))
                 : null;
         return method == null
                 ? delivery
@@ -209,47 +238,71 @@ public final class ActorBeans implements ActorHost {
         if (ActorOutbox.isReminder(trigger)) {
             return Mono.defer(() -> outbox(actor).flush(trigger.name())).thenReturn(TriggerResult.CONTINUE);
         }
-        Mono<TriggerResult> delivered = Mono.defer(() -> {
-            ActorMethod method = method(type(actor), trigger);
-            return call(
-                            actor,
-                            method,
-                            () -> Arguments.read(method, trigger.data(), codec),
-                            (result, writer) -> TriggerResult.CONTINUE)
-                    .map(result -> isLeftOver(actor, trigger) ? TriggerResult.CANCEL : result)
-                    .doOnError(MethodFailure.class, failure -> log(actor, method, failure.reason()));
-        });
         return inChain(
-                delivered,
+                Mono.defer(() -> trigger.kind() == ActorTrigger.Kind.REMINDER
+                        ? remind(actor, trigger)
+                        : runTimer(actor, trigger)),
                 trigger.headers(),
                 reason -> reason instanceof RunAbortedException ? new UndeliveredException(reason) : reason);
     }
 
     /** No object is created for it, so an actor that cannot be activated does not hold up what it has committed. */
     private ActorOutbox outbox(ActorKey actor) {
-        ActiveObject object = objects.get(actor);
-        Activation active = object == null ? null : object.active;
+        Activation active = active(actor);
         return active == null ? environment.newOutbox(actor) : active.outbox();
     }
 
-    private boolean isLeftOver(ActorKey actor, ActorTrigger trigger) {
+    private @Nullable Activation active(ActorKey actor) {
         ActiveObject object = objects.get(actor);
-        Activation active = object == null ? null : object.active;
-        return trigger.kind() == ActorTrigger.Kind.REMINDER && active != null && active.isLeftOver(trigger.name());
+        return object == null ? null : object.active;
     }
 
-    private static ActorMethod method(ActorClass type, ActorTrigger trigger) {
-        if (trigger.kind() == ActorTrigger.Kind.REMINDER) {
-            try {
-                return ActorClass.find(type.reminders(), "Reminder", trigger.name());
-            } catch (IllegalArgumentException missing) {
-                // During a rolling deployment, the next host of the actor may have the method.
-                throw UndeliveredException.declined(ErrorMessages.of(missing));
-            }
+    private Mono<TriggerResult> remind(ActorKey actor, ActorTrigger trigger) {
+        ActorClass.Triggered declared = type(actor).reminders();
+        String name = trigger.name();
+        ActorMethod method = declared.method(name);
+        if (method == null) {
+            return withoutMethod.trigger(actor, name, ActorClass.missing(declared, "Reminder", name), written -> {
+                Activation active = active(actor);
+                if (active != null) {
+                    active.replaceReminders(written);
+                }
+            });
         }
+        return Mono.fromSupplier(() -> Arguments.read(method, trigger.data(), codec))
+                .onErrorMap(MethodFailure::new)
+                .delaySubscription(environment.contracts().checkData(method, trigger.data()))
+                .flatMap(arguments -> remind(actor, name, method, arguments))
+                .onErrorMap(ActorBeans::waitIfNotUnderstood)
+                .doOnError(MethodFailure.class, failure -> log(actor, method, failure.reason()));
+    }
+
+    private Mono<TriggerResult> remind(ActorKey actor, String name, ActorMethod method, @Nullable Object[] arguments) {
+        ActiveObject object = objects.computeIfAbsent(actor, absent -> new ActiveObject(actor, name));
+        Activation active = object.active;
+        return (active == null ? Handoff.fromCaller(object.activation, DetachedScheduler.INSTANCE) : Mono.just(active))
+                .flatMap(current -> current.remind(name, method, arguments, object::removeLost));
+    }
+
+    /** Other code may read the data of the reminder and the state of its actor, so the reminder uses up no attempt. */
+    private static Throwable waitIfNotUnderstood(Throwable error) {
+        Throwable reason = error instanceof MethodFailure failure ? failure.reason() : error;
+        return reason instanceof NotUnderstoodException ? new UndeliveredException(reason) : error;
+    }
+
+    private Mono<TriggerResult> runTimer(ActorKey actor, ActorTrigger timer) {
+        ActorMethod method = timerMethod(type(actor), timer);
+        return call(
+                        actor,
+                        method,
+                        () -> Arguments.read(method, timer.data(), codec),
+                        (result, writer) -> TriggerResult.CONTINUE)
+                .doOnError(MethodFailure.class, failure -> log(actor, method, failure.reason()));
+    }
+
+    private static ActorMethod timerMethod(ActorClass type, ActorTrigger trigger) {
         // Timers that were created by the API may call any public method.
-        ActorMethod method =
-                type.timers().methods().containsKey(trigger.name()) ? null : type.method(trigger.callback());
+        ActorMethod method = type.timers().method(trigger.name()) != null ? null : type.method(trigger.callback());
         return method == null ? ActorClass.find(type.timers(), "Timer", trigger.name()) : method;
     }
 
@@ -265,7 +318,7 @@ public final class ActorBeans implements ActorHost {
         } catch (RuntimeException e) {
             return Mono.error(new MethodFailure(e));
         }
-        ActiveObject object = objects.computeIfAbsent(actor, ActiveObject::new);
+        ActiveObject object = objects.computeIfAbsent(actor, newObject);
         Activation active = object.active;
         return active == null
                 ? Handoff.fromCaller(object.activation, DetachedScheduler.INSTANCE)
@@ -295,9 +348,10 @@ public final class ActorBeans implements ActorHost {
         /** Shared, because several read-only calls can be the first ones. */
         private volatile Mono<Activation> activation;
 
-        ActiveObject(ActorKey actor) {
+        /** @param dueReminder the reminder whose trigger causes the activation; null if something else does */
+        ActiveObject(ActorKey actor, @Nullable String dueReminder) {
             this.actor = actor;
-            this.activation = Mono.defer(this::create)
+            this.activation = Mono.defer(() -> create(dueReminder))
                     .doOnNext(created -> {
                         active = created;
                         activation = Mono.just(created);
@@ -306,12 +360,13 @@ public final class ActorBeans implements ActorHost {
                     .cache();
         }
 
-        private Mono<Activation> create() {
+        private Mono<Activation> create(@Nullable String dueReminder) {
             ActorClass type = type(actor);
             List<String> keys = ActorMemory.keys(type);
             Mono<Map<String, StoredValue>> state = keys.isEmpty() ? Mono.empty() : client.getState(actor, keys);
-            return state.defaultIfEmpty(Map.of())
-                    .flatMap(stored -> Activation.create(actor, type, stored, codec, environment));
+            return state.delayUntil(stored -> environment.contracts().whenCurrent())
+                    .defaultIfEmpty(Map.of())
+                    .flatMap(stored -> Activation.create(actor, type, stored, dueReminder, codec, environment));
         }
 
         <T> Mono<T> call(

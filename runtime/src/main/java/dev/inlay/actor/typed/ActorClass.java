@@ -22,8 +22,10 @@ import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.function.Function;
 import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** A class with the annotation {@link Actor}, checked and prepared for calls. Immutable. */
@@ -35,6 +37,7 @@ public final class ActorClass {
     private final AnnotationReader reader;
     private final ActorConstructor constructor;
     private final Map<String, ActorMethod> methods = new HashMap<>();
+    private final MethodNames methodNames = new MethodNames();
     private final Triggered reminders;
     private final Triggered timers;
     private final @Nullable ActorMethod onActivate;
@@ -46,7 +49,14 @@ public final class ActorClass {
      * @param methods the methods by the names of the reminders or timers
      * @param schedules those that are created automatically, by name
      */
-    record Triggered(Map<String, ActorMethod> methods, Map<String, Schedule> schedules) {}
+    record Triggered(Map<String, ActorMethod> methods, Map<String, Schedule> schedules, MethodNames names) {
+
+        /** The method for a current or a former name; null if there is none. */
+        @Nullable ActorMethod method(String name) {
+            String current = names.resolve(name);
+            return current == null ? null : methods.get(current);
+        }
+    }
 
     /** @throws InvalidActorException if the class cannot be used; the message says why */
     public ActorClass(Class<?> type) {
@@ -79,9 +89,15 @@ public final class ActorClass {
                 declared,
                 Reminder.class,
                 Reminder::name,
+                r -> List.of(r.formerNames()),
                 r -> schedule(r.dueTime(), r.period(), r.ttl()));
         this.timers = triggered(
-                Kind.TIMER, declared, Timer.class, Timer::name, t -> schedule(t.dueTime(), t.period(), t.ttl()));
+                Kind.TIMER,
+                declared,
+                Timer.class,
+                Timer::name,
+                t -> List.of(),
+                t -> schedule(t.dueTime(), t.period(), t.ttl()));
         this.onActivate = callback(declared, OnActivate.class);
         this.onDeactivate = callback(declared, OnDeactivate.class);
     }
@@ -113,12 +129,15 @@ public final class ActorClass {
     }
 
     private void addPublicMethods() {
-        for (Method method : type.getMethods()) {
-            boolean isInherited = method.getDeclaringClass() == Object.class;
-            if (isInherited || method.isSynthetic() || Modifier.isStatic(method.getModifiers())) {
-                continue;
-            }
-            if (methods.put(method.getName(), ActorMethod.of(method)) != null) {
+        List<Method> callable = Stream.of(type.getMethods())
+                .filter(method -> method.getDeclaringClass() != Object.class
+                        && !method.isSynthetic()
+                        && !Modifier.isStatic(method.getModifiers()))
+                .toList();
+        for (Method method : callable) {
+            String name = MethodNames.of(method, callable);
+            methods.put(name, ActorMethod.of(method));
+            if (methodNames.add(name, method, List.of()) != null) {
                 throw new InvalidActorException(
                         type,
                         "it has two public methods with the name " + method.getName()
@@ -132,19 +151,24 @@ public final class ActorClass {
             List<Method> declared,
             Class<A> annotation,
             Function<A, String> name,
+            Function<A, List<String>> formerNames,
             Function<A, Schedule> schedule) {
         Map<String, ActorMethod> found = new HashMap<>();
         Map<String, Schedule> schedules = new HashMap<>();
         String kind = "@" + annotation.getSimpleName();
-        for (Method method : declared) {
-            A settings = method.getAnnotation(annotation);
-            if (settings == null) {
-                continue;
-            }
+        MethodNames names = new MethodNames();
+        List<Method> annotated = declared.stream()
+                .filter(method -> method.isAnnotationPresent(annotation))
+                .toList();
+        for (Method method : annotated) {
+            A settings = Objects.requireNonNull(method.getAnnotation(annotation));
             checkParameters(method, kind, 1);
-            String key = name.apply(settings).isEmpty() ? method.getName() : name.apply(settings);
-            if (found.put(key, ActorMethod.of(method)) != null) {
-                throw new InvalidActorException(type, "it has two " + kind + " methods with the name '" + key + "'");
+            boolean isNamed = !name.apply(settings).isEmpty();
+            String key = isNamed ? name.apply(settings) : MethodNames.of(method, annotated);
+            found.put(key, ActorMethod.of(method));
+            String taken = names.add(key, isNamed ? null : method, formerNames.apply(settings));
+            if (taken != null) {
+                throw new InvalidActorException(type, "it has two " + kind + " methods with the name '" + taken + "'");
             }
             Schedule times = schedule.apply(settings);
             if (!times.isEmpty()) {
@@ -152,7 +176,7 @@ public final class ActorClass {
                 schedules.put(key, times);
             }
         }
-        return new Triggered(Map.copyOf(found), Map.copyOf(schedules));
+        return new Triggered(Map.copyOf(found), Map.copyOf(schedules), names);
     }
 
     private void checkTimes(Kind trigger, Method method, Schedule times) {
@@ -260,7 +284,8 @@ public final class ActorClass {
 
     /** The public method with this name; null if there is none. */
     @Nullable ActorMethod method(String name) {
-        return methods.get(name);
+        String current = methodNames.resolve(name);
+        return current == null ? null : methods.get(current);
     }
 
     Triggered reminders() {
@@ -281,12 +306,16 @@ public final class ActorClass {
 
     /** The method for a reminder or timer with this name. */
     static ActorMethod find(Triggered triggered, String annotation, String name) {
-        ActorMethod method = triggered.methods().get(name);
+        ActorMethod method = triggered.method(name);
         if (method == null) {
-            Collection<String> known = triggered.methods().keySet();
-            throw new IllegalArgumentException("there is no @" + annotation + " method with the name '" + name + "'"
-                    + SimilarNames.hint(name, known));
+            throw new IllegalArgumentException(missing(triggered, annotation, name));
         }
         return method;
+    }
+
+    /** Says that there is no method for a reminder or timer. */
+    static String missing(Triggered triggered, String annotation, String name) {
+        Collection<String> known = triggered.methods().keySet();
+        return "there is no @" + annotation + " method with the name '" + name + "'" + SimilarNames.hint(name, known);
     }
 }

@@ -34,20 +34,28 @@ final class ActorMemory implements HeldValue.TurnState {
 
     /** @param stored the values of {@link #keys} that exist */
     ActorMemory(
-            ActorKey key, ActorClass type, JsonCodec codec, Map<String, StoredValue> stored, ActorMessaging messaging) {
+            ActorKey key,
+            ActorClass type,
+            JsonCodec codec,
+            Map<String, StoredValue> stored,
+            ActorMessaging messaging,
+            ActorContracts contracts) {
         this.key = key;
         this.type = type;
         this.codec = codec;
         this.wakeups = new Wakeups(key, type, codec, this, messaging);
         this.values = type.constructor().values().stream()
-                .map(definition -> new HeldValue(definition, codec, this, bytes(stored, definition.key())))
+                .map(definition -> new HeldValue(
+                        definition, codec, this, bytes(stored, definition.key()), contracts.reader(definition)))
                 .toList();
         this.reminders = type.reminders().schedules().isEmpty()
                 ? null
-                : new DeclaredReminders(type.reminders().schedules(), codec, bytes(stored, DeclaredReminders.KEY));
+                : new DeclaredReminders(
+                        type.reminders(), codec, messaging.time(), bytes(stored, RemindersDocument.KEY));
     }
 
-    private static byte @Nullable [] bytes(Map<String, StoredValue> stored, String key) {
+    /** Null if the key has no value. */
+    static byte @Nullable [] bytes(Map<String, StoredValue> stored, String key) {
         StoredValue value = stored.get(key);
         return value == null || value.value().bytes().length == 0
                 ? null
@@ -59,7 +67,7 @@ final class ActorMemory implements HeldValue.TurnState {
         List<String> keys = new ArrayList<>();
         type.constructor().values().forEach(value -> keys.add(value.key()));
         if (!type.reminders().schedules().isEmpty()) {
-            keys.add(DeclaredReminders.KEY);
+            keys.add(RemindersDocument.KEY);
         }
         return keys;
     }
@@ -102,8 +110,8 @@ final class ActorMemory implements HeldValue.TurnState {
     }
 
     /** See {@link DeclaredReminders#restore}. */
-    Mono<Void> restoreDeclaredReminders(RawActorClient client) {
-        return reminders == null ? Mono.empty() : reminders.restore(key, client);
+    Mono<Void> restoreDeclaredReminders(RawActorClient client, @Nullable String due) {
+        return reminders == null ? Mono.empty() : reminders.restore(key, client, due);
     }
 
     /** Creates the timers of a new activation. */
@@ -164,6 +172,25 @@ final class ActorMemory implements HeldValue.TurnState {
         return reminders != null && reminders.isLeftOver(reminder);
     }
 
+    /** See {@link DeclaredReminders#takeSuperseded}. */
+    synchronized boolean takeSuperseded(String reminder) {
+        return reminders != null && reminders.takeSuperseded(reminder);
+    }
+
+    /** See {@link DeclaredReminders#called}. */
+    synchronized void reminderCalled(@Nullable String reminder) {
+        if (reminders != null) {
+            reminders.called(reminder);
+        }
+    }
+
+    /** See {@link DeclaredReminders#replace}. */
+    synchronized void replaceReminders(RemindersDocument written) {
+        if (reminders != null) {
+            reminders.replace(written);
+        }
+    }
+
     private static void add(@Nullable StateChange change, List<StateChange> changes) {
         if (change != null) {
             changes.add(change);
@@ -191,6 +218,7 @@ final class ActorMemory implements HeldValue.TurnState {
             return;
         }
         values.forEach(HeldValue::discard);
+        reminderCalled(null);
         wakeups.restore(null);
         outermost = null;
     }

@@ -18,11 +18,7 @@ import reactor.core.publisher.Mono;
  * @param clients the clients of the runtime by their types
  * @param context what is stored with reminders
  */
-record ActorMessaging(Function<Class<?>, Object> clients, StoredContext context) {
-
-    TimeSource time() {
-        return client(JobChanges.class).time();
-    }
+record ActorMessaging(Function<Class<?>, Object> clients, StoredContext context, TimeSource time) {
 
     private <T> T client(Class<T> type) {
         return type.cast(clients.apply(type));

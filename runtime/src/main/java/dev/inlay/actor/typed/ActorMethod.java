@@ -45,8 +45,8 @@ record ActorMethod(
             method.setAccessible(true);
             MethodHandle handle = MethodHandles.lookup().unreflect(method);
             return new ActorMethod(
-                    method.getName(),
-                    method.getDeclaringClass().getSimpleName() + "." + method.getName(),
+                    KotlinMethods.name(method),
+                    method.getDeclaringClass().getSimpleName() + "." + KotlinMethods.name(method),
                     method,
                     handle.asSpreader(Object[].class, method.getParameterCount())
                             .asType(GENERIC),

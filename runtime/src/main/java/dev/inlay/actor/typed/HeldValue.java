@@ -3,6 +3,8 @@ package dev.inlay.actor.typed;
 import dev.inlay.actor.ActorState;
 import dev.inlay.actor.RawActorClient.StateChange;
 import dev.inlay.codec.JsonCodec;
+import dev.inlay.internal.contract.ContractReader;
+import dev.inlay.internal.contract.NewerFields;
 import dev.inlay.state.StateValue;
 import java.util.Arrays;
 import java.util.Map;
@@ -17,6 +19,9 @@ import org.jspecify.annotations.Nullable;
  * actor has changed the object itself: such a value is read from JSON anew. For the same reason a change is recognised by comparing
  * JSON, not by calls of {@link #set}.
  *
+ * <p>The fields that a newer version of the class has added are not part of {@code stored}. They are added to what is saved, until the
+ * value is deleted.
+ *
  * <p>Read-only calls may read it at the same time; all else is done by one call at a time.
  */
 final class HeldValue implements ActorState<Object> {
@@ -30,8 +35,22 @@ final class HeldValue implements ActorState<Object> {
     private boolean isNormalized;
     private byte @Nullable [] next;
 
-    /** @param stored what the store contains; null for nothing */
-    HeldValue(StateType type, JsonCodec codec, TurnState turn, byte @Nullable [] stored) {
+    private @Nullable NewerFields newer;
+    private @Nullable NewerFields nextNewer;
+    private boolean isDeleted;
+
+    /**
+     * @param stored what the store contains; null for nothing
+     * @param reader null if other versions of the class are not known
+     * @throws dev.inlay.internal.contract.NotUnderstoodException if this code would misread the value
+     */
+    HeldValue(
+            StateType type,
+            JsonCodec codec,
+            TurnState turn,
+            byte @Nullable [] stored,
+            @Nullable ContractReader reader) {
+        this.newer = stored == null || reader == null ? null : reader.checkKeepingNewerFieldsNow(stored);
         this.type = type;
         this.codec = codec;
         this.turn = turn;
@@ -73,6 +92,7 @@ final class HeldValue implements ActorState<Object> {
         turn.checkChangeable();
         value = null;
         isUsed = true;
+        isDeleted = true;
     }
 
     boolean isPresent() {
@@ -83,15 +103,23 @@ final class HeldValue implements ActorState<Object> {
     @Nullable StateChange change(JsonCodec writer) {
         Object current = value;
         next = !isUsed ? stored : current == null ? null : type.write(current, writer);
-        if (Arrays.equals(next, stored)) {
+        byte[] json = next;
+        nextNewer = newer;
+        if (Arrays.equals(json, stored) && (newer == null || !isDeleted)) {
             return null;
         }
-        return new StateChange(type.key(), next == null ? null : StateValue.json(next), Map.of());
+        nextNewer = json == null || newer == null || isDeleted ? null : newer.in(json);
+        if (nextNewer != null) {
+            json = nextNewer.json();
+        }
+        return new StateChange(type.key(), json == null ? null : StateValue.json(json), Map.of());
     }
 
     /** The last {@link #change} is in the store. */
     void saved() {
         stored = next;
+        newer = nextNewer;
+        isDeleted = false;
         isNormalized |= isUsed;
         isUsed = false;
     }
@@ -101,6 +129,7 @@ final class HeldValue implements ActorState<Object> {
         if (isUsed) {
             value = stored == null ? null : type.read(stored, codec);
             isUsed = false;
+            isDeleted = false;
         }
     }
 
@@ -112,5 +141,6 @@ final class HeldValue implements ActorState<Object> {
     /** Goes back to an earlier value of the same turn. */
     void restore(@Nullable Object earlier) {
         value = earlier;
+        isDeleted &= earlier == null;
     }
 }

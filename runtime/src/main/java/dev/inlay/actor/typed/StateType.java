@@ -21,6 +21,10 @@ final class StateType {
         return key;
     }
 
+    Type type() {
+        return type;
+    }
+
     @Nullable Object read(byte[] json, JsonCodec codec) {
         try {
             return codec.decode(json, type);

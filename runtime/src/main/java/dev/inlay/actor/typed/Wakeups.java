@@ -165,6 +165,7 @@ final class Wakeups implements ActorContext {
                 kind == Kind.REMINDER ? ContextText.write(messaging.context().capture(Context.empty())) : "";
         JobData json =
                 ReminderData.ofJson(data == null ? new byte[0] : Arguments.writeData(method, data, codec), context);
+        deleteUnderOtherNames(kind, name);
         changes().put(new Id(kind, name), new Change(kind, name, schedule, method.name(), json));
     }
 
@@ -180,7 +181,39 @@ final class Wakeups implements ActorContext {
 
     private void delete(Kind kind, String name) {
         turn.checkChangeable();
+        deleteUnderOtherNames(kind, name);
         changes().put(new Id(kind, name), new Change(kind, name, null, "", JobData.NONE));
+    }
+
+    /** It may exist under a name that it had before. */
+    private void deleteUnderOtherNames(Kind kind, String name) {
+        for (String other : (kind == Kind.REMINDER ? type.reminders() : type.timers())
+                .names()
+                .all(name)) {
+            if (!other.equals(name)) {
+                changes().put(new Id(kind, other), new Change(kind, other, null, "", JobData.NONE));
+            }
+        }
+    }
+
+    /** Whether a reminder or timer has been changed during this call. */
+    boolean hasChanges() {
+        return changes != null;
+    }
+
+    /** What has been done to a reminder during this call, under any of its names; null for nothing. */
+    ReminderProgress.@Nullable State changeOfReminder(String name) {
+        ReminderProgress.State state = null;
+        for (Change change : current().changes()) {
+            if (change.kind() == Kind.REMINDER
+                    && name.equals(type.reminders().names().resolve(change.name()))) {
+                if (change.schedule() != null) {
+                    return ReminderProgress.State.REPLACED;
+                }
+                state = ReminderProgress.State.ENDED;
+            }
+        }
+        return state;
     }
 
     @Override

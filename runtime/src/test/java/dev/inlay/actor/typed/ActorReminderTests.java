@@ -193,6 +193,7 @@ class ActorReminderTests {
         actors.call(CART, "add", "1");
         LocalActors later = new LocalActors(LaterCartActor.class);
         actors.state(CART).forEach((key, json) -> later.put(CART, key, json));
+        later.reminders.putAll(actors.reminders);
         later.call(CART, "look", "");
         assertThat(later.reminders).containsOnlyKeys("advertise", "expire");
         Job advertise = later.reminders.get("advertise");

@@ -10,12 +10,14 @@ import dev.inlay.actor.RawActorClient;
 import dev.inlay.codec.JsonCodec;
 import dev.inlay.error.ActorError;
 import dev.inlay.error.InlayException;
+import dev.inlay.internal.contract.Contracts;
 import dev.inlay.message.InvokeRequest;
 import dev.inlay.message.InvokeResponse;
 import dev.inlay.message.MessageBody;
 import dev.inlay.scheduler.Job;
 import dev.inlay.state.StateValue;
 import dev.inlay.state.StoredValue;
+import dev.inlay.time.TimeSource;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -53,7 +55,7 @@ final class LocalActors implements RawActorClient {
     String epoch = "";
 
     final ActorClient client = ActorClients.of(this, JsonCodec.standard());
-    private final ActorHost host;
+    private ActorHost host;
 
     LocalActors(Class<?>... types) {
         this(ActorDependencies.NONE, types);
@@ -66,6 +68,23 @@ final class LocalActors implements RawActorClient {
                 JsonCodec.standard(),
                 dependencies,
                 Schedulers.boundedElastic());
+    }
+
+    /** Replaces the code, and keeps the state and the reminders. */
+    void deploy(ActorClass type, TimeSource time) {
+        deploy(type, time, null);
+    }
+
+    void deploy(ActorClass type, TimeSource time, @Nullable Contracts contracts) {
+        host = new ActorBeans(
+                List.of(type),
+                this,
+                JsonCodec.standard(),
+                ActorDependencies.NONE,
+                Schedulers.boundedElastic(),
+                ActorBeans::noClient,
+                time,
+                contracts);
     }
 
     ActorHost host() {

@@ -19,6 +19,9 @@ import dev.inlay.actor.Reminder;
 import dev.inlay.actor.Timer;
 import dev.inlay.actor.typed.ActorClass;
 import dev.inlay.actor.typed.InvalidActorException;
+import dev.inlay.codec.JsonCodec;
+import dev.inlay.internal.contract.ContractStore;
+import dev.inlay.internal.contract.Contracts;
 import dev.inlay.message.InvokeRequest;
 import dev.inlay.message.InvokeResponse;
 import dev.inlay.spring.BootClasses;
@@ -86,6 +89,10 @@ class ActorRegistrationTests {
         LazyWorkflows workflows = mock(Answers.RETURNS_DEEP_STUBS);
         when(workflows.context().time()).thenReturn(TimeSource.system());
         when(runtime.client(LazyWorkflows.class)).thenReturn(workflows);
+        ContractStore history = mock();
+        when(history.read()).thenReturn(Mono.error(new UnsupportedOperationException()));
+        when(runtime.client(Contracts.class))
+                .thenReturn(new Contracts(history, JsonCodec.standard(), TimeSource.system()));
         when(runtime.start()).thenReturn(Mono.empty());
         when(runtime.stop()).thenReturn(Mono.empty());
         when(runtime.stopServing()).thenReturn(Mono.empty());

@@ -28,7 +28,7 @@ import java.lang.annotation.Target;
  * <p>If the method throws an exception, the event is retried as the resiliency policy specifies, and is then
  * redelivered if the binding supports that. The method must therefore be idempotent. An event is not retried after a
  * {@link dev.inlay.pubsub.DropEventException}, if its data cannot be converted, or if the parameter has {@code @Valid}
- * and the data is invalid.
+ * and the data is invalid. In the last two cases, it goes to the {@code deadLetterBinding} if the manifest names one.
  */
 @Documented
 @Target(ElementType.METHOD)

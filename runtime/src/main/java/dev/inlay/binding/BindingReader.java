@@ -8,6 +8,8 @@ import dev.inlay.block.internal.DeliveryOutcomes;
 import dev.inlay.component.ComponentContext;
 import dev.inlay.component.ComponentHandle;
 import dev.inlay.error.ErrorMessages;
+import dev.inlay.internal.contract.NotUnderstoodException;
+import dev.inlay.internal.deadletter.UndeliverableException;
 import dev.inlay.internal.delivery.HandBackException;
 import dev.inlay.internal.event.EventHeaders;
 import dev.inlay.message.MessageHeaders;
@@ -66,18 +68,36 @@ record BindingReader(String name, BlockContext context, BindingReceivers receive
             String cure = isSequential
                     ? "; later events wait for it (cure: the field " + DeadLetterBinding.FIELD + " in the manifest)"
                     : "";
-            return receivers.find(component, dropsUnreadable).map(receiver -> event -> deliver(receiver, event, cure));
+            return receivers
+                    .find(component, dropsUnreadable)
+                    .map(receiver -> event -> deliver(receiver, event, cure)
+                            .onErrorResume(UndeliverableException.class, this::drop)
+                            // After a failure, some bindings would give the event up.
+                            .onErrorMap(
+                                    NotUnderstoodException.class,
+                                    waits -> new HandBackException(ErrorMessages.of(waits))));
         }
         // An application that is ending has not rejected the event.
         return receivers
                 .find(component, false)
                 .map(receiver -> event -> deliver(receiver, event, "")
                         .onErrorResume(
-                                error -> !isStopping.getAsBoolean() && !(error instanceof HandBackException),
+                                error -> error instanceof UndeliverableException
+                                        || !(isStopping.getAsBoolean() || error instanceof HandBackException),
                                 error -> deadLetters
                                         .add(event, error)
                                         .doOnSuccess(none -> countDeadLetter())
                                         .then(Mono.<byte[]>empty())));
+    }
+
+    /** It would fail in the same way again, and can hold up the later events. */
+    private Mono<byte[]> drop(UndeliverableException refusal) {
+        LOG.warn(
+                "An event of binding {} is not delivered again: {} (to keep such events, set {} in the manifest)",
+                name,
+                ErrorMessages.of(refusal),
+                DeadLetterBinding.FIELD);
+        return Mono.empty();
     }
 
     private void countDeadLetter() {
@@ -90,11 +110,13 @@ record BindingReader(String name, BlockContext context, BindingReceivers receive
                                 .forComponentInbound(name, ComponentKind.BINDING)
                                 .run(() -> attempt(receiver, event, headers), new DeliveryOutcomes<>(true))))
                 .filter(response -> response.length > 0)
-                .doOnError(error -> LOG.warn(
-                        "The application did not accept an event of binding {}: {}{}",
-                        name,
-                        ErrorMessages.of(error),
-                        cure));
+                .doOnError(
+                        error -> !(error instanceof HandBackException || error instanceof NotUnderstoodException),
+                        error -> LOG.warn(
+                                "The application did not accept an event of binding {}: {}{}",
+                                name,
+                                ErrorMessages.of(error),
+                                cure));
     }
 
     private Mono<byte[]> attempt(BindingReceivers.Receiver receiver, BindingEvent event, MessageHeaders headers) {

@@ -5,14 +5,17 @@ import dev.inlay.component.ComponentHandle;
 import dev.inlay.error.CommonError;
 import dev.inlay.error.ErrorMessages;
 import dev.inlay.error.InlayException;
+import dev.inlay.internal.deadletter.OwnDeadLetters;
 import dev.inlay.internal.memory.BulkLimits;
 import java.time.Duration;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.BiFunction;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -29,11 +32,15 @@ final class DeadLetterTopics implements RawTopicClient {
 
     private final BlockContext context;
     private final Supplier<List<Subscription>> subscriptions;
+    private final Predicate<Subscription> isOfListeners;
 
     /** The end of the latest replay or discard, by component and dead letter topic. */
     private final Map<List<String>, Mono<Void>> changes = new HashMap<>();
 
-    DeadLetterTopics(BlockContext context, Supplier<List<Subscription>> subscriptions) {
+    /** @param isOfListeners whether a subscription is one of this process, whose unreadable events any broker may keep */
+    DeadLetterTopics(
+            BlockContext context, Supplier<List<Subscription>> subscriptions, Predicate<Subscription> isOfListeners) {
+        this.isOfListeners = isOfListeners;
         this.context = context;
         this.subscriptions = subscriptions;
     }
@@ -59,12 +66,24 @@ final class DeadLetterTopics implements RawTopicClient {
     }
 
     private Mono<Long> deadLetterCount(Subscription subscription) {
-        return subscription.deadLetterTopic().isEmpty()
-                ? Mono.empty()
-                : queue(subscription, false)
-                        .zipWhen(DeadLetterQueue::total)
-                        .timeout(PATIENCE, context.time().scheduler())
-                        .flatMap(found -> found.getT1().count(found.getT2()));
+        return Mono.justOrEmpty(withDeadLetters(subscription))
+                .flatMap(keeping -> queue(keeping, false))
+                .zipWhen(DeadLetterQueue::total)
+                .timeout(PATIENCE, context.time().scheduler())
+                .flatMap(found -> found.getT1().count(found.getT2()))
+                .filter(count -> count > 0 || !subscription.deadLetterTopic().isEmpty());
+    }
+
+    /** The subscription with the topic that has its dead letters; empty if it cannot have any. */
+    private Optional<Subscription> withDeadLetters(Subscription subscription) {
+        if (!subscription.deadLetterTopic().isEmpty()) {
+            return Optional.of(subscription);
+        }
+        ComponentHandle<MessageBroker> handle = context.components().find(MessageBroker.class, subscription.pubsub());
+        boolean hasOwnTopic = handle != null && OwnDeadLetters.placeOf(handle.ifReady()) == OwnDeadLetters.Place.TOPIC;
+        return hasOwnTopic || isOfListeners.test(subscription)
+                ? Optional.of(subscription.withDeadLetterTopic(OwnDeadLetters.TOPIC))
+                : Optional.empty();
     }
 
     private static Mono<Optional<Long>> optional(Mono<Long> count) {
@@ -120,9 +139,10 @@ final class DeadLetterTopics implements RawTopicClient {
 
     private Mono<Subscription> find(String pubsub, String topic) {
         return Mono.fromSupplier(() -> subscriptions.get().stream()
-                .filter(one -> one.pubsub().equals(pubsub)
-                        && one.topic().equals(topic)
-                        && !one.deadLetterTopic().isEmpty())
+                .filter(one -> one.pubsub().equals(pubsub) && one.topic().equals(topic))
+                // A stream can subscribe to the same topic.
+                .sorted(Comparator.comparing(one -> one.deadLetterTopic().isEmpty()))
+                .flatMap(one -> withDeadLetters(one).stream())
                 .findFirst()
                 .orElseThrow(() -> InlayException.of(
                         CommonError.BAD_REQUEST,

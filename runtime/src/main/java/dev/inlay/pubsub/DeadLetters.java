@@ -3,11 +3,12 @@ package dev.inlay.pubsub;
 import dev.inlay.block.BlockContext;
 import dev.inlay.component.ComponentHandle;
 import dev.inlay.error.ErrorMessages;
+import dev.inlay.internal.concurrent.RateLimit;
 import dev.inlay.internal.deadletter.DeadLetterMetadata;
 import dev.inlay.internal.deadletter.OwnDeadLetters;
 import dev.inlay.internal.deadletter.OwnDeadLetters.Place;
-import dev.inlay.internal.deadletter.OwnDeadLetters.Usage;
 import dev.inlay.internal.deadletter.UndeliverableException;
+import dev.inlay.internal.delivery.HandBackException;
 import dev.inlay.telemetry.internal.FailureListener;
 import java.time.Duration;
 import org.jspecify.annotations.Nullable;
@@ -21,29 +22,22 @@ final class DeadLetters {
     private static final Logger LOG = LoggerFactory.getLogger(DeadLetters.class);
 
     /** Dapr's limit. It does not depend on the time that the delivery has taken. */
-    private static final Duration LIMIT = Duration.ofSeconds(30);
-
-    /** Nobody has asked for the broker's own topic, so a faulty producer must not fill the database through it. */
-    private static final long MAX_OWN_MESSAGES = 10_000;
-
-    private static final long MAX_OWN_BYTES = 256L << 20;
-
-    /** Measuring reads the whole topic, so a flood of faulty messages must not measure it for each of them. */
-    private static final Duration FULL_FOR = Duration.ofSeconds(1);
-
-    private record Full(Usage usage, long measuredNanos) {}
+    static final Duration LIMIT = Duration.ofSeconds(30);
 
     private final Subscription subscription;
     private final DeadLetterFormat format;
     private final Publisher publisher;
     private final BlockContext context;
-    private volatile @Nullable Full full;
+    private final OwnDeadLetterTopic ownTopic;
+    private final RateLimit keptLog;
 
     DeadLetters(Subscription subscription, Publisher publisher, BlockContext context) {
         this.format = new DeadLetterFormat(publisher.appId(), subscription);
         this.subscription = subscription;
         this.publisher = publisher;
         this.context = context;
+        this.ownTopic = new OwnDeadLetterTopic(subscription, context.time());
+        this.keptLog = new RateLimit(Duration.ofMinutes(1), context.time());
     }
 
     boolean isEnabled() {
@@ -75,9 +69,7 @@ final class DeadLetters {
             return "it goes to the topic " + subscription.deadLetterTopic();
         }
         return switch (place(message)) {
-            case TOPIC ->
-                "it is kept if there is room; to replay it, give the subscription the deadLetterTopic "
-                        + OwnDeadLetters.TOPIC;
+            case TOPIC -> "it is kept as a dead letter in the topic " + OwnDeadLetters.TOPIC + " if there is room";
             case SERVER -> "it goes to the dead letters of the broker, if the broker has any";
             case NONE -> "it is dropped, because the subscription has no deadLetterTopic";
         };
@@ -95,8 +87,7 @@ final class DeadLetters {
         // During a reload, the message must not be dropped because the new version of the broker is not ready yet.
         return handle.whenReady()
                 .flatMap(broker -> switch (place(broker, message)) {
-                    case TOPIC ->
-                        addToOwnTopic(broker, TopicScopes.prefix(handle.context()), format.letter(message, reason));
+                    case TOPIC -> addToOwnTopic(handle, broker, message, reason).then();
                     case SERVER -> Mono.<Void>error(new UndeliverableException());
                     case NONE -> Mono.<Void>empty();
                 })
@@ -118,34 +109,55 @@ final class DeadLetters {
         return context.components().find(MessageBroker.class, subscription.pubsub());
     }
 
-    /** Not through the publisher, because the scopes of topics apply to what the application names. */
-    private Mono<Void> addToOwnTopic(MessageBroker broker, String topicPrefix, BrokerMessage letter) {
-        String topic = topicPrefix + OwnDeadLetters.TOPIC;
-        return usageIfFull(broker, topic)
-                .doOnNext(usage -> LOG.error(
-                        "A message of topic {} in {} is dropped, because the topic {} is full: it has {} messages and {} bytes"
-                                + " (cure: replay or discard them, or give the subscription a deadLetterTopic)",
-                        subscription.topic(),
-                        subscription.pubsub(),
-                        topic,
-                        usage.messages(),
-                        usage.bytes()))
-                .hasElement()
-                .flatMap(isFull -> isFull
-                        ? Mono.<Void>empty()
-                        : broker.publish(new BrokerMessage(topic, letter.data(), letter.metadata()))
-                                .doOnSuccess(none -> count()));
+    private Mono<Boolean> addToOwnTopic(
+            ComponentHandle<MessageBroker> handle, MessageBroker broker, BrokerMessage message, String reason) {
+        return ownTopic.add(broker, TopicScopes.prefix(handle.context()), format.letter(message, reason))
+                .doOnNext(isKept -> {
+                    if (isKept) {
+                        count();
+                    }
+                });
     }
 
-    private Mono<Usage> usageIfFull(MessageBroker broker, String topic) {
-        Full known = full;
-        if (known != null && context.time().since(known.measuredNanos()).compareTo(FULL_FOR) < 0) {
-            return Mono.just(known.usage());
+    /**
+     * As {@link #add}, for an event that other code of the application may be able to handle. Without a dead letter topic it goes to
+     * {@link OwnDeadLetters#TOPIC}, also in a broker that does not keep other messages there.
+     *
+     * @param waits whether the broker is to deliver the event again if it cannot be kept
+     */
+    Mono<Void> addUnread(BrokerMessage message, String reason, boolean waits) {
+        ComponentHandle<MessageBroker> handle = handle();
+        // A dead letter is kept already, and a subscriber of that topic would get each copy again.
+        if (isEnabled() || handle == null || DeadLetterMetadata.isDeadLetter(message.metadata())) {
+            return add(message, reason);
         }
-        return broker.createGroup(topic, Subscription.DEAD_LETTER_GROUP)
-                .then(Mono.defer(() -> ((OwnDeadLetters) broker).deadLetterUsage(topic)))
-                .filter(usage -> usage.messages() >= MAX_OWN_MESSAGES || usage.bytes() >= MAX_OWN_BYTES)
-                .doOnNext(usage -> full = new Full(usage, context.time().nanoTime()));
+        return handle.whenReady().timeout(LIMIT, context.time().scheduler()).flatMap(broker -> addToOwnTopic(
+                        handle, broker, message, reason)
+                .flatMap(isKept -> isKept ? Mono.fromRunnable(this::logKept) : notKept(broker, reason, waits)));
+    }
+
+    private void logKept() {
+        if (keptLog.tryAcquire()) {
+            LOG.warn(
+                    "Events of topic {} in {} are kept as dead letters in the topic {} (cure: deploy a listener that can handle them, and"
+                            + " replay them on the dashboard's page Topics)",
+                    subscription.topic(),
+                    subscription.pubsub(),
+                    OwnDeadLetters.TOPIC);
+        }
+    }
+
+    private Mono<Void> notKept(MessageBroker broker, String reason, boolean waits) {
+        if (waits && broker.redelivers()) {
+            return Mono.error(new HandBackException(reason));
+        } else if (OwnDeadLetters.placeOf(broker) == Place.SERVER) {
+            return Mono.error(new UndeliverableException());
+        }
+        LOG.warn(
+                "An event of topic {} in {} is dropped, because the broker does not keep it (cure: a deadLetterTopic that has a subscriber)",
+                subscription.topic(),
+                subscription.pubsub());
+        return Mono.empty();
     }
 
     /** Lets the broker keep the dead letters. Never fails, because the subscription works without. */

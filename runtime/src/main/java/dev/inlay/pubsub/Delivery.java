@@ -10,7 +10,6 @@ import dev.inlay.internal.delivery.MessagePosition;
 import dev.inlay.message.MessageHeaders;
 import java.time.Duration;
 import java.util.function.BooleanSupplier;
-import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -21,7 +20,7 @@ import reactor.core.publisher.Mono;
  * fails when the broker should deliver it again.
  *
  * <p>What the application does not accept goes to the dead letter topic, if there is one. An event that only another instance has a
- * route for goes back to the broker instead.
+ * route for, or that only another instance can read, goes back to the broker instead.
  */
 final class Delivery implements MessageBroker.MessageHandler {
 
@@ -29,23 +28,29 @@ final class Delivery implements MessageBroker.MessageHandler {
 
     private static final DeliveryStatus NO_ROUTE = DeliveryStatus.dropped("no route of the subscription matches");
 
+    private static final DeliveryStatus OTHER_ROUTE = DeliveryStatus.unhandled(
+            DeliveryStatus.Kind.UNREAD, "only another version of the application has a route for it");
+    private static final String HAS_ROUTE = "which has a route for them";
     private static final Duration HAND_BACK_LOG_INTERVAL = Duration.ofMinutes(1);
 
     private final Subscription subscription;
     private final RoutingRules rules;
-    private final Predicate<EventEnvelope> isForOtherInstance;
+    private final PeerRules peers;
+    private final PeerRules.Routes others;
     private final BlockContext context;
     private final EventSender sender;
     private final DeadLetters deadLetters;
     private final BooleanSupplier isStopping;
     private final boolean isRaw;
-    private final boolean skipsFailedRules;
+    private final boolean isOfListeners;
+    private final @Nullable ListenerContract contract;
     private final RateLimit handBackLog;
 
     /**
      * @param isStopping whether the subscription is ending, possibly together with the application
-     * @param skipsFailedRules whether a rule that cannot be evaluated leaves the event to the next route, also if
-     *     the event could be kept as a dead letter
+     * @param isOfListeners whether the routes are those of this process. A rule that cannot be evaluated then leaves the event to
+     *     the next route, also if the event could be kept as a dead letter
+     * @param contract null unless the listeners are declared
      */
     Delivery(
             Subscription subscription,
@@ -54,15 +59,18 @@ final class Delivery implements MessageBroker.MessageHandler {
             DeadLetters deadLetters,
             PeerRules peers,
             BooleanSupplier isStopping,
-            boolean skipsFailedRules) {
+            boolean isOfListeners,
+            @Nullable ListenerContract contract) {
+        this.contract = contract;
         this.subscription = subscription;
         this.rules = new RoutingRules(subscription.routes());
-        this.isForOtherInstance = peers.handBackTest(subscription, rules);
+        this.peers = peers;
+        this.others = peers.routes(subscription, rules);
         this.context = context;
         this.sender = sender;
         this.deadLetters = deadLetters;
         this.isStopping = isStopping;
-        this.skipsFailedRules = skipsFailedRules;
+        this.isOfListeners = isOfListeners;
         this.isRaw = subscription.isRaw();
         this.handBackLog = new RateLimit(HAND_BACK_LOG_INTERVAL, context.time());
     }
@@ -88,9 +96,25 @@ final class Delivery implements MessageBroker.MessageHandler {
                             : Mono.error(error);
                 })
                 .filter(status -> !status.rejection().isEmpty())
-                .flatMap(status -> status.isUndeliverable()
-                        ? deadLetters.addUndeliverable(message, status.rejection())
-                        : deadLetters.add(message, status.rejection()));
+                .flatMap(status -> settle(message, status));
+    }
+
+    private Mono<Void> settle(BrokerMessage message, DeliveryStatus status) {
+        String reason = status.rejection();
+        return switch (status.kind()) {
+            case FINAL -> deadLetters.add(message, reason);
+            case UNDELIVERABLE -> deadLetters.addUndeliverable(message, reason);
+            case UNREAD ->
+                isForRuleOfPeer(message) ? handBack(message, HAS_ROUTE) : deadLetters.addUnread(message, reason, false);
+            case OF_OTHER_VERSION -> deadLetters.addUnread(message, reason, true);
+            case LEFT -> handBack(message, "which can read them");
+        };
+    }
+
+    /** The default route of an old version gets the events for which a new version has a rule, and with that another type. */
+    private boolean isForRuleOfPeer(BrokerMessage message) {
+        return peers.canHandBack(subscription)
+                && others.hasOnlyMatch(EventEnvelope.received(message, subscription.pubsub(), isRaw));
     }
 
     private Mono<DeliveryStatus> deliver(BrokerMessage message) {
@@ -102,8 +126,17 @@ final class Delivery implements MessageBroker.MessageHandler {
                 LOG.warn("Event {} of topic {} has expired", event.text("id"), message.topic());
                 return notSent(message, event.trace(), Mono.just(DeliveryStatus.rejected("it has expired")));
             }
-            if (isForOtherInstance.test(event)) {
-                return handBack(message, event);
+            if (contract != null
+                    && contract.isStrict()
+                    && others.hasOnlyMatch(event)
+                    && peers.redelivers(subscription)) {
+                return notSent(message, event.trace(), handBack(message, HAS_ROUTE));
+            } else if (others.hasOnlyRoute(event)) {
+                if (peers.redelivers(subscription)) {
+                    return notSent(message, event.trace(), handBack(message, HAS_ROUTE));
+                } else if (isOfListeners) {
+                    return notSent(message, event.trace(), Mono.just(OTHER_ROUTE));
+                }
             }
             path = route(message, event);
         } catch (CodecException unreadable) {
@@ -114,27 +147,33 @@ final class Delivery implements MessageBroker.MessageHandler {
             return undeliverable(message, ErrorMessages.of(invalid), ErrorMessages.of(invalid));
         }
         return path == null
-                ? notSent(message, event.trace(), Mono.just(NO_ROUTE))
+                ? notSent(message, event.trace(), Mono.just(withoutRoute(event)))
                 : sender.send(new ReceivedEvent(subscription.pubsub(), message, event, isRaw, path));
     }
 
+    private DeliveryStatus withoutRoute(EventEnvelope event) {
+        DeliveryStatus kept = contract == null ? null : contract.withoutRoute(event);
+        return kept == null ? NO_ROUTE : kept;
+    }
+
     /** Logs now and then, because later events can wait behind this one until the instance stops. */
-    private Mono<DeliveryStatus> handBack(BrokerMessage message, EventEnvelope event) {
+    private <T> Mono<T> handBack(BrokerMessage message, String why) {
         if (handBackLog.tryAcquire()) {
             LOG.info(
-                    "Events of topic {} in {} wait for another instance, which has a route for them",
+                    "Events of topic {} in {} wait for another instance, {}",
                     message.topic(),
-                    subscription.pubsub());
+                    subscription.pubsub(),
+                    why);
         }
-        return notSent(message, event.trace(), Mono.error(new HandBackException()));
+        return Mono.error(new HandBackException());
     }
 
     /** An event that would be lost because a rule fails goes to the next route instead. */
     private @Nullable String route(BrokerMessage message, EventEnvelope event) {
         try {
-            return rules.path(event::toRoutedJson, skipsFailedRules);
+            return rules.path(event::toRoutedJson, isOfListeners);
         } catch (IllegalArgumentException failure) {
-            if (skipsFailedRules || deadLetters.keepsUndeliverable(message)) {
+            if (isOfListeners || deadLetters.keepsUndeliverable(message)) {
                 throw failure;
             }
             String next = rules.path(event::toRoutedJson, true);

@@ -46,7 +46,10 @@ record DeliveryFactory(BlockContext context, Publisher publisher, EventReceiver 
     private MessageHandler handler(Subscription subscription, EventSender sender, BooleanSupplier isStopping) {
         boolean isOfMethods =
                 receiver instanceof AppReceiver methods && methods.handlers().isRegistered(subscription);
-        return new Delivery(subscription, context, sender, deadLetters(subscription), peers, isStopping, isOfMethods);
+        ListenerContract contract =
+                receiver instanceof AppReceiver methods ? methods.handlers().contract(subscription) : null;
+        return new Delivery(
+                subscription, context, sender, deadLetters(subscription), peers, isStopping, isOfMethods, contract);
     }
 
     DeadLetters deadLetters(Subscription subscription) {

@@ -4,18 +4,35 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What has become of an event that needs no other delivery.
+ * What has become of an event that needs no other attempt in this instance.
  *
  * @param metricLabels {@code process_status} and {@code status} of Dapr's metrics
  * @param rejection why the event belongs to the dead letters; empty if it does not
- * @param isUndeliverable whether the message could not be read or routed, so that the application has not seen it
  */
-record DeliveryStatus(List<String> metricLabels, String rejection, boolean isUndeliverable) {
+record DeliveryStatus(List<String> metricLabels, String rejection, Kind kind) {
 
-    static final DeliveryStatus SUCCESS = new DeliveryStatus(List.of("success", "success"), "", false);
+    /** Says what becomes of a rejected event if the subscription has no dead letter topic. */
+    enum Kind {
+        /** The application has decided, and the event is discarded. */
+        FINAL,
+
+        /** The message could not be read or routed, so that the application has not seen it. */
+        UNDELIVERABLE,
+
+        /** A listener cannot read it, or finds it invalid. It is kept if that is possible. */
+        UNREAD,
+
+        /** It is known to be for another version of the application. It is kept, or waits in the broker. */
+        OF_OTHER_VERSION,
+
+        /** It goes back to the broker, for another instance, even if there is a dead letter topic. */
+        LEFT
+    }
+
+    static final DeliveryStatus SUCCESS = new DeliveryStatus(List.of("success", "success"), "", Kind.FINAL);
 
     /** The application does not have the method of gRPC for events. */
-    static final DeliveryStatus UNIMPLEMENTED = new DeliveryStatus(List.of("drop", "drop"), "", false);
+    static final DeliveryStatus UNIMPLEMENTED = new DeliveryStatus(List.of("drop", "drop"), "", Kind.FINAL);
 
     static final DeliveryStatus NOT_FOUND = rejected("the application responded with status 404");
 
@@ -25,17 +42,22 @@ record DeliveryStatus(List<String> metricLabels, String rejection, boolean isUnd
 
     /** The application does not want the event, or no route matches. */
     static DeliveryStatus dropped(String reason) {
-        return new DeliveryStatus(List.of("drop", "success"), reason, false);
+        return new DeliveryStatus(List.of("drop", "success"), reason, Kind.FINAL);
     }
 
     /** The event cannot be delivered, now or later. */
     static DeliveryStatus rejected(String reason) {
-        return new DeliveryStatus(List.of("drop", "drop"), reason, false);
+        return new DeliveryStatus(List.of("drop", "drop"), reason, Kind.FINAL);
     }
 
     /** The message cannot be read or routed. */
     static DeliveryStatus undeliverable(String reason) {
-        return new DeliveryStatus(List.of("drop", "drop"), reason, true);
+        return new DeliveryStatus(List.of("drop", "drop"), reason, Kind.UNDELIVERABLE);
+    }
+
+    /** A listener in this process has not handled the event, but other code may. */
+    static DeliveryStatus unhandled(Kind kind, String reason) {
+        return new DeliveryStatus(kind == Kind.LEFT ? RETRY : List.of("drop", "drop"), reason, kind);
     }
 
     /** The labels {@code process_status} and {@code status} of Dapr's metrics. */

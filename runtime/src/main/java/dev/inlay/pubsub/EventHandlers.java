@@ -3,8 +3,10 @@ package dev.inlay.pubsub;
 import dev.inlay.codec.CodecException;
 import dev.inlay.codec.JsonCodec;
 import dev.inlay.error.ErrorMessages;
+import dev.inlay.internal.deadletter.UndeliverableException;
 import dev.inlay.internal.delivery.HandBackException;
 import dev.inlay.message.MessageHeaders;
+import dev.inlay.pubsub.DeliveryStatus.Kind;
 import dev.inlay.time.internal.ApplicationCode;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -15,6 +17,7 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import reactor.core.publisher.Mono;
@@ -28,6 +31,9 @@ final class EventHandlers {
     private final Map<String, EventHandler> byPath = new ConcurrentHashMap<>();
     private final Set<Subscription> subscriptions = ConcurrentHashMap.newKeySet();
 
+    private final Map<Subscription, ListenerContract> contracts = new ConcurrentHashMap<>();
+    private final Map<String, ListenerContract> contractsByPath = new ConcurrentHashMap<>();
+
     EventHandlers(JsonCodec json) {
         this.json = json;
     }
@@ -35,6 +41,16 @@ final class EventHandlers {
     void add(Subscription subscription, Map<String, EventHandler> handlers) {
         subscriptions.add(subscription);
         byPath.putAll(handlers);
+    }
+
+    void add(Subscription subscription, ListenerContract contract) {
+        contracts.put(subscription, contract);
+        subscription.routes().forEach(route -> contractsByPath.put(route.path(), contract));
+    }
+
+    /** Null if the subscription has not been declared. */
+    @Nullable ListenerContract contract(Subscription subscription) {
+        return contracts.get(subscription);
     }
 
     /** Whether a subscription is one of this process, even if its events go to the application's endpoints. */
@@ -52,17 +68,31 @@ final class EventHandlers {
     }
 
     /**
-     * Delivers events to the handler of a path, which must exist. Those that are unreadable or invalid are not delivered again:
-     * they would be the same.
+     * Delivers events to the handler of a path, which must exist. Those that are unreadable or invalid are not retried, because
+     * they would be the same, but they are kept for other code.
      *
      * @param events by any ids
      * @return the status of each event by its id. Those without one are to be delivered again; fails if that is all
      */
     Mono<Map<String, DeliveryStatus>> deliver(String path, Map<String, ReceivedEvent> events, MessageHeaders trace) {
+        ListenerContract contract = contractsByPath.get(path);
+        return contract == null || contract.readsAll(path)
+                ? deliver(path, events, trace, new HashMap<>())
+                : contract.sortOut(path, events).flatMap(statuses -> deliver(path, events, trace, statuses));
+    }
+
+    /** @param statuses of the events that the handler must not get; gets those of the others */
+    private Mono<Map<String, DeliveryStatus>> deliver(
+            String path,
+            Map<String, ReceivedEvent> events,
+            MessageHeaders trace,
+            Map<String, DeliveryStatus> statuses) {
         EventHandler handler = Objects.requireNonNull(byPath.get(path));
-        Map<String, DeliveryStatus> statuses = new HashMap<>();
         List<Decoded> readable = new ArrayList<>();
         events.forEach((id, event) -> {
+            if (statuses.containsKey(id)) {
+                return;
+            }
             try {
                 readable.add(new Decoded(
                         id,
@@ -71,7 +101,7 @@ final class EventHandlers {
                                 event.event().toEvent(handler.dataType(), json), event.handlerHeaders(trace))));
             } catch (CodecException e) {
                 logDropped(event, UnreadableData.describe(handler.dataType(), e));
-                statuses.put(id, DeliveryStatus.rejected(ErrorMessages.of(e)));
+                statuses.put(id, DeliveryStatus.unhandled(Kind.UNREAD, ErrorMessages.of(e)));
             }
         });
         if (readable.isEmpty()) {
@@ -82,9 +112,13 @@ final class EventHandlers {
                         .defaultIfEmpty(readable)
                         .flatMap(valid -> valid.isEmpty() ? Mono.empty() : handler.handle(received(valid))))
                 .thenReturn(DeliveryStatus.SUCCESS)
-                .onErrorResume(DropEventException.class, error -> {
-                    open(readable, statuses).forEach(event -> logDropped(event, ErrorMessages.of(error)));
-                    return Mono.just(DeliveryStatus.dropped(ErrorMessages.of(error)));
+                .onErrorResume(EventHandlers::isRefusal, error -> {
+                    String reason = ErrorMessages.of(error);
+                    open(readable, statuses).forEach(event -> logDropped(event, reason));
+                    return Mono.just(
+                            error instanceof DropEventException
+                                    ? DeliveryStatus.dropped(reason)
+                                    : DeliveryStatus.unhandled(Kind.UNREAD, reason));
                 })
                 .doOnError(
                         error -> !(error instanceof HandBackException),
@@ -104,6 +138,10 @@ final class EventHandlers {
                 .onErrorResume(error -> statuses.isEmpty() || error instanceof HandBackException
                         ? Mono.error(error)
                         : Mono.just(statuses));
+    }
+
+    private static boolean isRefusal(Throwable error) {
+        return error instanceof DropEventException || error instanceof UndeliverableException;
     }
 
     /** What Java, Kotlin and Spring's assertions throw for null. */
@@ -144,13 +182,13 @@ final class EventHandlers {
                 valid.add(event);
             } else {
                 logDropped(event.event(), reasons.get(i));
-                statuses.put(event.id(), DeliveryStatus.rejected(reasons.get(i)));
+                statuses.put(event.id(), DeliveryStatus.unhandled(Kind.UNREAD, reasons.get(i)));
             }
         }
         return valid;
     }
 
-    private static String name(ReceivedEvent event) {
+    static String name(ReceivedEvent event) {
         return "event " + event.event().textOrEmpty("id") + " of topic "
                 + event.message().topic() + " in " + event.pubsub();
     }

@@ -3,6 +3,7 @@ package dev.inlay.pubsub;
 import dev.inlay.block.BlockContext;
 import dev.inlay.component.ComponentHandle;
 import dev.inlay.component.ComponentMetadata;
+import dev.inlay.internal.deadletter.OwnDeadLetters;
 import dev.inlay.peer.internal.RuleDirectory;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -10,7 +11,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
-import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -44,9 +44,8 @@ final class PeerRules implements RuleDirectory.User {
         return directory.advertise(rules);
     }
 
-    /** Tests whether an event of a subscription should go back to the broker, for another instance. */
-    Predicate<EventEnvelope> handBackTest(Subscription subscription, RoutingRules own) {
-        return new HandBackTest(subscription, own);
+    Routes routes(Subscription subscription, RoutingRules own) {
+        return new Routes(subscription, own);
     }
 
     /** Names the consumer group, too: an instance in another group gets its own copy of each event. */
@@ -54,7 +53,11 @@ final class PeerRules implements RuleDirectory.User {
         ComponentHandle<MessageBroker> broker = broker(subscription);
         String group =
                 broker == null ? "" : group(subscription, broker.context().metadata());
-        return subscription.pubsub() + "/" + subscription.topic() + "/" + group;
+        return topicKey(subscription) + group;
+    }
+
+    private static String topicKey(Subscription subscription) {
+        return subscription.pubsub() + "/" + subscription.topic() + "/";
     }
 
     /** Kafka's and RabbitMQ's own settings override {@code consumerID}. */
@@ -76,48 +79,87 @@ final class PeerRules implements RuleDirectory.User {
         return subscription.routes().stream().map(Subscription.Route::match).collect(Collectors.toUnmodifiableSet());
     }
 
-    /** @param onlyOfOthers those of the advertised rules that this instance does not have; null if there are none */
-    private record Parsed(
-            Map<String, Set<String>> advertised, @Nullable RoutingRules onlyOfOthers) {}
+    /**
+     * Whether an event that goes back to the broker can reach another instance that has a listener for it. One that is starting has not
+     * named its consumer group yet.
+     */
+    boolean canHandBack(Subscription subscription) {
+        Set<String> keys = directory.ofOthers().keySet();
+        String topic = topicKey(subscription);
+        return (keys.contains(key(subscription)) || keys.stream().noneMatch(key -> key.startsWith(topic)))
+                && redelivers(subscription);
+    }
 
-    private final class HandBackTest implements Predicate<EventEnvelope> {
+    /** Whether the broker offers an event that is handed back to the other instances while this one runs, as those in a database do. */
+    boolean isHandedOnSoon(Subscription subscription) {
+        ComponentHandle<MessageBroker> handle = broker(subscription);
+        return handle != null && OwnDeadLetters.placeOf(handle.ifReady()) == OwnDeadLetters.Place.TOPIC;
+    }
+
+    /** Another broker would discard the event, which a dead letter topic can still keep. */
+    boolean redelivers(Subscription subscription) {
+        ComponentHandle<MessageBroker> handle = broker(subscription);
+        MessageBroker broker = handle == null ? null : handle.ifReady();
+        return broker == null || broker.redelivers();
+    }
+
+    /**
+     * The advertised rules that this instance does not have.
+     *
+     * @param all null if there are none
+     * @param withMatch the same without a default route
+     */
+    private record Parsed(
+            Map<String, Set<String>> advertised,
+            @Nullable RoutingRules all,
+            @Nullable RoutingRules withMatch) {}
+
+    /** Compares the routes of one subscription with those of the other instances. */
+    final class Routes {
 
         private final Subscription subscription;
         private final RoutingRules own;
-        private volatile Parsed latest = new Parsed(Map.of(), null);
+        private final RoutingRules ownWithMatch;
+        private volatile Parsed latest = new Parsed(Map.of(), null, null);
 
-        HandBackTest(Subscription subscription, RoutingRules own) {
+        private Routes(Subscription subscription, RoutingRules own) {
             this.subscription = subscription;
             this.own = own;
+            this.ownWithMatch = new RoutingRules(subscription.routes().stream()
+                    .filter(route -> !route.match().isEmpty())
+                    .toList());
         }
 
-        @Override
-        public boolean test(EventEnvelope event) {
-            RoutingRules others = onlyOfOthers();
+        /** Whether another instance has a route for the event, and this one has none. */
+        boolean hasOnlyRoute(EventEnvelope event) {
+            return isOnlyOfOthers(parsed().all(), own, event);
+        }
+
+        /** Whether another instance has a rule for the event, and this one at most its default route. */
+        boolean hasOnlyMatch(EventEnvelope event) {
+            return isOnlyOfOthers(parsed().withMatch(), ownWithMatch, event);
+        }
+
+        private static boolean isOnlyOfOthers(@Nullable RoutingRules others, RoutingRules here, EventEnvelope event) {
             if (others == null) {
                 return false;
             }
             Supplier<byte[]> json = event::toRoutedJson;
-            return !own.matchesAny(json) && others.matchesAny(json) && redelivers();
+            return !here.matchesAny(json) && others.matchesAny(json);
         }
 
-        private @Nullable RoutingRules onlyOfOthers() {
+        private Parsed parsed() {
             Map<String, Set<String>> advertised = directory.ofOthers();
             Parsed known = latest;
             if (known.advertised() != advertised) {
                 Set<String> matches = new HashSet<>(advertised.getOrDefault(key(subscription), Set.of()));
                 matches.removeAll(matches(subscription));
-                known = new Parsed(advertised, matches.isEmpty() ? null : RoutingRules.ofOtherInstance(matches));
+                RoutingRules all = matches.isEmpty() ? null : RoutingRules.ofOtherInstance(matches);
+                matches.remove("");
+                known = new Parsed(advertised, all, matches.isEmpty() ? null : RoutingRules.ofOtherInstance(matches));
                 latest = known;
             }
-            return known.onlyOfOthers();
-        }
-
-        /** Another broker would discard the event, which a dead letter topic can still keep. */
-        private boolean redelivers() {
-            ComponentHandle<MessageBroker> handle = broker(subscription);
-            MessageBroker broker = handle == null ? null : handle.ifReady();
-            return broker == null || broker.redelivers();
+            return known;
         }
     }
 }

@@ -113,7 +113,7 @@ public final class PubsubBlock implements BuildingBlock<List<Subscription>> {
         return new Instance(
                 subscriptions,
                 new PublisherClient(context, publisher, subscriptions),
-                new DeadLetterTopics(context, subscriptions::all),
+                new DeadLetterTopics(context, subscriptions::all, subscriptions::isOfListeners),
                 new DefaultPublishClient(publisher::publish, context.json(), publisher),
                 publisher);
     }

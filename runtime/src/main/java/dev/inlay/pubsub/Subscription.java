@@ -58,6 +58,10 @@ public record Subscription(
         return BooleanText.ofMetadata(name, metadata.getOrDefault(name, ""), EventEnvelope::meansRaw);
     }
 
+    Subscription withDeadLetterTopic(String other) {
+        return new Subscription(pubsub, topic, routes, other, metadata, batches, type);
+    }
+
     /** Whether the broker delivers the same messages for both, so that only the routes can differ. */
     boolean hasSameSource(Subscription other) {
         return new Subscription(pubsub, topic, other.routes, deadLetterTopic, metadata, batches, other.type)

@@ -7,11 +7,14 @@ import dev.inlay.block.BlockContext;
 import dev.inlay.codec.TypeRef;
 import dev.inlay.component.Fault;
 import dev.inlay.error.ErrorMessages;
+import dev.inlay.internal.contract.Contracts;
 import dev.inlay.internal.json.AppJson;
 import dev.inlay.message.InvokeRequest;
 import dev.inlay.message.InvokeResponse;
 import dev.inlay.message.MessageBody;
 import dev.inlay.message.MessageHeaders;
+import dev.inlay.pubsub.internal.ListenerRegistry;
+import java.lang.reflect.Type;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -34,7 +37,7 @@ import reactor.util.retry.Retry;
  *
  * <p>Invariant: {@link #active} is empty unless the runtime may call the application. Thread-safe.
  */
-final class Subscriptions implements TopicRegistry {
+final class Subscriptions implements TopicRegistry, ListenerRegistry {
 
     private static final Logger LOG = LoggerFactory.getLogger(Subscriptions.class);
 
@@ -90,6 +93,13 @@ final class Subscriptions implements TopicRegistry {
     }
 
     @Override
+    public void declare(Subscription subscription, Map<String, Type> dataTypes, Contracts contracts) {
+        handlers.add(
+                subscription,
+                new ListenerContract(subscription, dataTypes, contracts, context.json(), deliveries.peers()));
+    }
+
+    @Override
     public PublishClient direct() {
         return new DefaultPublishClient(this::deliver, context.json(), publisher);
     }
@@ -104,6 +114,11 @@ final class Subscriptions implements TopicRegistry {
                 .handlers(subscription, () -> false, Mono.never())
                 .apply(subscription)
                 .handle(publisher.message(request, MessageHeaders.empty(), false));
+    }
+
+    /** Whether the events of a subscription are handled in this process. */
+    boolean isOfListeners(Subscription subscription) {
+        return handlers.isRegistered(subscription);
     }
 
     /** Why subscriptions that the application lists are not in effect. */

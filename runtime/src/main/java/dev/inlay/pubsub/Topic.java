@@ -26,7 +26,8 @@ import java.lang.annotation.Target;
  * can.
  *
  * <p>An event is not retried after a {@link DropEventException} or an exception in {@link #dropOn}, if its data cannot
- * be converted, or if the parameter has {@code @Valid} and the data is invalid.
+ * be converted, or if the parameter has {@code @Valid} and the data is invalid. In the last two cases, a broker that
+ * stores events keeps it as a dead letter, even without a {@link #deadLetterTopic}.
  *
  * <p>A controller method that also has {@code @PostMapping} remains an HTTP endpoint. Inlay delivers its events as
  * requests to its path, so filters and exception handlers apply.
@@ -72,7 +73,8 @@ public @interface Topic {
 
     /**
      * The topic that receives the events that the method has rejected or has failed to handle after all retries.
-     * Without it, rejected events are discarded, and the broker redelivers failed events if it can.
+     * Without it, rejected events are discarded, and the broker redelivers failed events if it can. Events that are
+     * unreadable or invalid then go to the topic {@code inlay-undeliverable}.
      *
      * @return the name of a topic of the same broker, or an empty string for none
      */

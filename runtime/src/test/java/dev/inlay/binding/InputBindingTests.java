@@ -14,6 +14,7 @@ import dev.inlay.app.AppHealth;
 import dev.inlay.app.AppOptions;
 import dev.inlay.binding.internal.BindingRegistry;
 import dev.inlay.codec.JsonCodec;
+import dev.inlay.internal.deadletter.UndeliverableException;
 import dev.inlay.time.TimeSource;
 import io.dapr.v1.AppCallbackGrpc;
 import io.dapr.v1.DaprAppCallbackProtos.BindingEventRequest;
@@ -37,6 +38,7 @@ import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
@@ -210,6 +212,29 @@ class InputBindingTests extends BindingFixture {
         reading.awaitStop();
         assertThatThrownBy(() -> reading.deliver("a", Map.of())).hasMessageContaining("status 400");
         assertThat(requests).hasSize(2);
+    }
+
+    @Test
+    void anEventThatAMethodCannotReadGoesToTheDeadLetterBindingWithoutRetriesAndHoldsUpNoOthers() throws Exception {
+        InlayRuntime runtime = start(binding("queue", INPUT + ", {name: deadLetterBinding, value: out}")
+                + binding("sequential", INPUT)
+                + binding("out", "{name: direction, value: output}")
+                + retries("inbound"));
+        AtomicInteger attempts = new AtomicInteger();
+        for (String name : List.of("queue", "sequential")) {
+            runtime.client(BindingRegistry.class).register(name, (data, metadata) -> {
+                attempts.incrementAndGet();
+                return Mono.error(new UndeliverableException("its data cannot be read"));
+            });
+        }
+        serveHttp(runtime);
+
+        assertThat(nextReading().deliver("{}", Map.of())).isEmpty();
+        assertThat(nextReading().deliver("{}", Map.of())).isEmpty();
+
+        assertThat(attempts).hasValue(2);
+        assertThat(requests).singleElement().satisfies(request -> assertThat(request.metadata())
+                .containsEntry("deadLetterReason", "its data cannot be read"));
     }
 
     @Test

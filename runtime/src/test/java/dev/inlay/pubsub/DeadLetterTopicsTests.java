@@ -39,7 +39,7 @@ class DeadLetterTopicsTests implements BrokerUnderTest {
     private final BlockContext context =
             TestBlocks.context(APP, this, null, TimeSource.of(VirtualTimeScheduler.create()));
 
-    private final RawTopicClient client = new DeadLetterTopics(context, () -> subscriptions);
+    private final RawTopicClient client = new DeadLetterTopics(context, () -> subscriptions, any -> false);
 
     private static Subscription subscription(String topic, String deadLetterTopic, Map<String, String> metadata) {
         return new Subscription("pubsub", topic, List.of(), deadLetterTopic, metadata, Subscription.Type.DECLARATIVE);

@@ -108,10 +108,14 @@ abstract class PubsubFixture implements ComponentFactory, AppChannel {
                 .hotReload(new NoReloadListener(), Duration.ofMillis(100))
                 .build();
         runtime = started;
+        prepare(started);
         started.start().block(LIMIT);
         started.serve(this).block(LIMIT);
         started.startInbound(AppHealth.alwaysHealthy()).block(LIMIT);
     }
+
+    /** Called before the runtime starts. */
+    void prepare(InlayRuntime created) {}
 
     /** Sends the events of a subscription to {@code /new} instead of {@code /placed}. */
     final void changeRoute(String subscription) throws IOException {

@@ -1,6 +1,8 @@
 package dev.inlay.block.internal;
 
 import dev.inlay.grpc.ReactiveCalls;
+import dev.inlay.internal.contract.NotUnderstoodException;
+import dev.inlay.internal.deadletter.UndeliverableException;
 import dev.inlay.internal.delivery.HandBackException;
 import dev.inlay.internal.delivery.Slot;
 import dev.inlay.resiliency.Outcomes;
@@ -51,6 +53,8 @@ public final class DeliveryOutcomes<T> implements Outcomes<T> {
 
     @Override
     public boolean isRetryable(Throwable error) {
-        return !(error instanceof HandBackException);
+        return !(error instanceof HandBackException
+                || error instanceof UndeliverableException
+                || error instanceof NotUnderstoodException);
     }
 }

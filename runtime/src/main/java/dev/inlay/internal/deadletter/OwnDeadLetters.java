@@ -26,7 +26,7 @@ public interface OwnDeadLetters {
      */
     record Usage(long messages, long bytes) {}
 
-    /** Empty unless the place is {@link Place#TOPIC}. */
+    /** Empty unless the place is {@link Place#TOPIC}, or the broker keeps dead letters that it cannot count. */
     default Mono<Usage> deadLetterUsage(String topic) {
         return Mono.empty();
     }

@@ -1,6 +1,9 @@
 package dev.inlay.internal.deadletter;
 
-/** Tells a broker with {@link OwnDeadLetters.Place#SERVER}, or the outbox, that no attempt can deliver a message. */
+/**
+ * No attempt can deliver a message, but it should be kept. A listener tells that to the runtime, and the runtime to the outbox or to a
+ * broker with {@link OwnDeadLetters.Place#SERVER}.
+ */
 public final class UndeliverableException extends RuntimeException {
 
     private static final long serialVersionUID = 1L;

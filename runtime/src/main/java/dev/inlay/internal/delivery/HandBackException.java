@@ -11,7 +11,7 @@ public final class HandBackException extends RuntimeException {
     private static final long serialVersionUID = 1;
 
     public HandBackException() {
-        this("only another instance of the application has a route for the event");
+        this("only another instance of the application can handle the event");
     }
 
     public HandBackException(String reason) {

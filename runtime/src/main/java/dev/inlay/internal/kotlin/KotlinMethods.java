@@ -34,7 +34,8 @@ public final class KotlinMethods {
         int module = compiled.lastIndexOf('$');
         String withoutModule = module > 0 ? compiled.substring(0, module) : compiled;
         Matcher hashed = HASHED.matcher(withoutModule);
-        // A name in the source may have these characters too, so the compiler's list of names has to confirm the result.
+        // A name in the source may have these characters too, so the compiler's list of names has to confirm the
+        // result.
         if (hashed.matches() && isInMetadata(method.getDeclaringClass(), hashed.group(1))) {
             return hashed.group(1);
         }

@@ -16,7 +16,14 @@ class MemberListTests {
         AppIdentity wholesale = new AppIdentity("wholesale", "default");
         Set<Map.Entry<String, String>> busy = Set.of(Map.entry("Cart", "42"));
         String description = new MemberDescription(
-                        wholesale, new PeerAddress("other", 50002), true, Set.of("Cart"), Map.of(), null, false, Set.of())
+                        wholesale,
+                        new PeerAddress("other", 50002),
+                        true,
+                        Set.of("Cart"),
+                        Map.of(),
+                        null,
+                        false,
+                        Set.of())
                 .toJson();
         MemberStore.Row row = new MemberStore.Row(
                 "other", description, new MemberStore.Acknowledgement(7, DrainingActors.write(busy)));

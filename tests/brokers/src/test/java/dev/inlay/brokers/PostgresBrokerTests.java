@@ -253,7 +253,7 @@ class PostgresBrokerTests {
     @Test
     void a_message_that_is_handed_back_is_offered_again_without_the_back_off_of_a_failure() {
         List<String> offered = new CopyOnWriteArrayList<>();
-        MessageBroker broker = open(Map.of("processingTimeout", "2s"));
+        MessageBroker broker = open(Map.of("processingTimeout", "1h"));
         await(broker.createGroup("orders", "shop"));
         publish(broker, "orders", "first", "some key");
         publish(broker, "orders", "second", "some key");

@@ -238,6 +238,12 @@ final class MessageTable implements MessageStore {
     }
 
     @Override
+    public Mono<Void> wake(int group) {
+        return database.query("select pg_notify($1, $2)", row -> true, schema.channel(), Integer.toString(group))
+                .then();
+    }
+
+    @Override
     public Mono<Void> expire() {
         return database.update(sql.expire()).then();
     }

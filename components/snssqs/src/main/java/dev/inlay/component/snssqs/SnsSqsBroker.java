@@ -3,6 +3,7 @@ package dev.inlay.component.snssqs;
 import dev.inlay.aws.internal.AwsService;
 import dev.inlay.component.Component;
 import dev.inlay.component.ComponentContext;
+import dev.inlay.internal.deadletter.OwnDeadLetters;
 import dev.inlay.pubsub.BrokerMessage;
 import dev.inlay.pubsub.MessageBroker;
 import dev.inlay.pubsub.SubscribeRequest;
@@ -20,7 +21,7 @@ import software.amazon.awssdk.services.sns.model.PublishRequest;
 /**
  * Publish/subscribe with a topic of SNS for each topic, and one queue of SQS for all topics of a consumer. Thread-safe.
  */
-final class SnsSqsBroker implements MessageBroker {
+final class SnsSqsBroker implements MessageBroker, OwnDeadLetters {
 
     private static final Duration CLOSE_TIMEOUT = Duration.ofSeconds(5);
 
@@ -105,6 +106,17 @@ final class SnsSqsBroker implements MessageBroker {
         return settings.managesEntities || !group.isEmpty()
                 ? connect(topic, group).then()
                 : Mono.empty();
+    }
+
+    @Override
+    public Place undeliverablePlace() {
+        return Place.NONE;
+    }
+
+    /** The retention period of their queue limits the dead letters. */
+    @Override
+    public Mono<Usage> deadLetterUsage(String topic) {
+        return Mono.just(new Usage(0, 0));
     }
 
     private Mono<QueueReader> connect(String topic, String group) {

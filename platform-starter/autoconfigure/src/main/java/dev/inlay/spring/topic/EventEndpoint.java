@@ -3,6 +3,7 @@ package dev.inlay.spring.topic;
 import dev.inlay.app.AppChannel;
 import dev.inlay.codec.CodecException;
 import dev.inlay.error.ErrorMessages;
+import dev.inlay.internal.deadletter.UndeliverableException;
 import dev.inlay.internal.event.EventHeaders;
 import dev.inlay.message.InvokeRequest;
 import dev.inlay.message.InvokeResponse;
@@ -34,8 +35,9 @@ import reactor.core.publisher.Mono;
  * A method of a controller that gets events. It is called by its path, so filters and error handlers apply.
  *
  * @param body null if it takes the CloudEvent of another library, which gets the event as any application does
+ * @param dataType what the web framework reads the data as; {@code Object} if that is not known
  */
-record EventEndpoint(String path, @Nullable EndpointBody body) {
+record EventEndpoint(String path, @Nullable EndpointBody body, Type dataType) {
 
     /** By name, because applications without a web server do not have the class. */
     private static final String MAPPING = "org.springframework.web.bind.annotation.RequestMapping";
@@ -45,8 +47,11 @@ record EventEndpoint(String path, @Nullable EndpointBody body) {
     private static final Set<String> ENTITIES =
             Set.of("org.springframework.http.HttpEntity", "org.springframework.http.RequestEntity");
 
-    /** The path does not exist, or the data cannot be read. */
-    private static final Set<Integer> FINAL_STATUSES = Set.of(400, 404, 415);
+    /** The web framework cannot read the data, or finds them invalid. */
+    private static final Set<Integer> UNREADABLE_STATUSES = Set.of(400, 415);
+
+    /** With this status, an application of Dapr drops an event. */
+    private static final int NOT_FOUND = 404;
 
     private static final Set<Integer> SECURITY_STATUSES = Set.of(401, 403);
 
@@ -78,7 +83,31 @@ record EventEndpoint(String path, @Nullable EndpointBody body) {
                     Topic.class,
                     "cannot be called at '" + path + "' (expected: @PostMapping and a path without variables)");
         }
-        return new EventEndpoint(path, body(method.method(), mapping));
+        return new EventEndpoint(path, body(method.method(), mapping), dataType(method.method()));
+    }
+
+    private static Type dataType(Method method) {
+        for (MethodParameter parameter : new AnnotatedMethod(method).getMethodParameters()) {
+            ResolvableType type = ResolvableType.forMethodParameter(parameter);
+            if (isWrapper(type)
+                    || MergedAnnotations.from(parameter.getParameterAnnotations())
+                            .isPresent(BODY)) {
+                while (isWrapper(type)) {
+                    type = type.getGeneric();
+                }
+                return type.resolve() == null
+                                || Publisher.class.isAssignableFrom(type.toClass())
+                                || type.toClass().getSimpleName().equals("CloudEvent")
+                        ? Object.class
+                        : type.getType();
+            }
+        }
+        return Object.class;
+    }
+
+    private static boolean isWrapper(ResolvableType type) {
+        Class<?> raw = type.toClass();
+        return raw == CloudEvent.class || raw == Mono.class || ENTITIES.contains(raw.getName());
     }
 
     private static @Nullable EndpointBody body(Method method, MergedAnnotation<?> mapping) {
@@ -136,7 +165,7 @@ record EventEndpoint(String path, @Nullable EndpointBody body) {
                 try {
                     bytes = writer.write(events.get(0).event(), headers);
                 } catch (CodecException unreadable) {
-                    return Mono.error(new DropEventException(ErrorMessages.of(unreadable), unreadable));
+                    return Mono.error(new UndeliverableException(ErrorMessages.of(unreadable)));
                 }
                 return application
                         .invoke(new InvokeRequest(appId, "POST", path, "", headers.build(), MessageBody.of(bytes)))
@@ -166,9 +195,10 @@ record EventEndpoint(String path, @Nullable EndpointBody body) {
         response.body().release();
         String message = path + " responded with status " + response.status()
                 + (SECURITY_STATUSES.contains(response.status()) ? SECURITY_CURE : "");
+        if (UNREADABLE_STATUSES.contains(response.status())) {
+            return Mono.error(new UndeliverableException(message));
+        }
         return Mono.error(
-                FINAL_STATUSES.contains(response.status())
-                        ? new DropEventException(message)
-                        : new IllegalStateException(message));
+                response.status() == NOT_FOUND ? new DropEventException(message) : new IllegalStateException(message));
     }
 }

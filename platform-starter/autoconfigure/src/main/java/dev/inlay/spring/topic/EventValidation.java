@@ -2,8 +2,8 @@ package dev.inlay.spring.topic;
 
 import dev.inlay.codec.CodecException;
 import dev.inlay.codec.JsonCodec;
+import dev.inlay.internal.deadletter.UndeliverableException;
 import dev.inlay.internal.event.TypedData;
-import dev.inlay.pubsub.DropEventException;
 import dev.inlay.pubsub.EventHandler;
 import dev.inlay.spring.method.BeanMethod;
 import java.lang.reflect.Type;
@@ -95,7 +95,7 @@ record EventValidation(BeanFactory beans) {
                     // The endpoint may have a converter for them.
                     .onErrorComplete(CodecException.class)
                     .filter(reason -> !reason.isEmpty())
-                    .flatMap(reason -> Mono.error(new DropEventException(reason)));
+                    .flatMap(reason -> Mono.error(new UndeliverableException(reason)));
             Mono<Void> call = Mono.defer(() -> handler.handle(events));
             return parameter.isCloudEvent()
                     ? check.then(call)

@@ -3,14 +3,17 @@ package dev.inlay.spring.topic;
 import dev.inlay.InlayRuntime;
 import dev.inlay.annotation.InternalApi;
 import dev.inlay.app.AppChannel;
+import dev.inlay.internal.contract.Contracts;
 import dev.inlay.internal.delivery.DeliverySettings;
 import dev.inlay.pubsub.EventHandler;
 import dev.inlay.pubsub.Subscription;
 import dev.inlay.pubsub.Topic;
 import dev.inlay.pubsub.TopicRegistry;
+import dev.inlay.pubsub.internal.ListenerRegistry;
 import dev.inlay.spring.method.BeanMethod;
 import dev.inlay.spring.method.InvalidMethodException;
 import dev.inlay.spring.method.MethodKind;
+import java.lang.reflect.Type;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -181,9 +184,12 @@ public final class TopicMethods implements MethodKind<Topic> {
         subscribers.values().forEach(methods -> {
             methods.sort(Subscriber.ORDER);
             Map<String, EventHandler> handlers = new HashMap<>();
+            Map<String, Type> dataTypes = new HashMap<>();
             methods.forEach(each -> {
                 EventHandler handler = handler(each, runtime);
                 if (handler != null) {
+                    EventEndpoint endpoint = each.endpoint();
+                    dataTypes.put(each.route().path(), endpoint == null ? handler.dataType() : endpoint.dataType());
                     handlers.put(
                             each.route().path(),
                             validation.addTo(
@@ -195,17 +201,16 @@ public final class TopicMethods implements MethodKind<Topic> {
             });
             Subscriber first = methods.get(0);
             Subscription settings = first.settings();
+            Subscription subscription = new Subscription(
+                    settings.pubsub(),
+                    settings.topic(),
+                    methods.stream().map(Subscriber::route).toList(),
+                    settings.deadLetterTopic(),
+                    settings.metadata(),
+                    settings.batches(),
+                    settings.type());
             try {
-                registry.register(
-                        new Subscription(
-                                settings.pubsub(),
-                                settings.topic(),
-                                methods.stream().map(Subscriber::route).toList(),
-                                settings.deadLetterTopic(),
-                                settings.metadata(),
-                                settings.batches(),
-                                settings.type()),
-                        handlers);
+                registry.register(subscription, handlers);
             } catch (IllegalArgumentException e) {
                 throw new InvalidMethodException(
                         first.method(),
@@ -213,6 +218,7 @@ public final class TopicMethods implements MethodKind<Topic> {
                         "has an invalid match: " + e.getMessage()
                                 + " (expected: a CEL expression, as event.type == \"cancelled\")");
             }
+            runtime.client(ListenerRegistry.class).declare(subscription, dataTypes, runtime.client(Contracts.class));
         });
     }
 

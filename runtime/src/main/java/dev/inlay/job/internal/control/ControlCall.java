@@ -43,8 +43,8 @@ public record ControlCall<Q, A>(
     public static final ControlCall<JobSearch, JobSearch.Page> SEARCH = new ControlCall<>(
             "Search", JobSearch.class, JobSearch.Page.class, (store, search) -> search.execute(store));
 
-    public static final ControlCall<String, String> READ_CONTRACT =
-            new ControlCall<>("ReadContract", String.class, String.class, (store, none) -> ContractDocument.read(store));
+    public static final ControlCall<String, String> READ_CONTRACT = new ControlCall<>(
+            "ReadContract", String.class, String.class, (store, none) -> ContractDocument.read(store));
     public static final ControlCall<ContractDocument.Replacement, Boolean> REPLACE_CONTRACT = new ControlCall<>(
             "ReplaceContract", ContractDocument.Replacement.class, Boolean.class, ContractDocument::replace);
 

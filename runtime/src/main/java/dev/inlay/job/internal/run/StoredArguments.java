@@ -29,7 +29,8 @@ record StoredArguments(@Nullable ContractReader reader, boolean isCall) {
         if (reader == null || body.length == 0 || reader.stamp().equals(stamp)) {
             return Mono.just(body);
         }
-        Mono<byte[]> checked = isCall ? bind(reader, stamp, body) : reader.value(null, body).thenReturn(body);
+        Mono<byte[]> checked =
+                isCall ? bind(reader, stamp, body) : reader.value(null, body).thenReturn(body);
         return checked.onErrorMap(NotUnderstoodException.class, UndeliveredException::notUnderstood);
     }
 
@@ -41,9 +42,10 @@ record StoredArguments(@Nullable ContractReader reader, boolean isCall) {
             // No version has written that, so the attempt fails.
             return Mono.just(body);
         }
-        return reader.arguments(stamp, stored).map(bound -> JsonText.list(bound.stream()
-                .map(value -> value.length == 0 ? NULL : value)
-                .toList()));
+        return reader.arguments(stamp, stored)
+                .map(bound -> JsonText.list(bound.stream()
+                        .map(value -> value.length == 0 ? NULL : value)
+                        .toList()));
     }
 
     /** The type of the data of a new task. */

@@ -39,7 +39,8 @@ public final class SchedulerDocuments {
     /** The history of an application's contract. */
     public static final String CONTRACT = "contract/";
 
-    public static final List<String> PREFIXES = List.of(PAUSED, PERMITS, RATE, SEEN, RUNNING, CANCELLED, RUNS, CONTRACT);
+    public static final List<String> PREFIXES =
+            List.of(PAUSED, PERMITS, RATE, SEEN, RUNNING, CANCELLED, RUNS, CONTRACT);
 
     /** The jobs that a replica is running. The number of its run follows, instead of a target. */
     public static final String NAMES = "names/";

@@ -18,6 +18,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -37,6 +38,8 @@ final class GroupReader implements EventSource<GroupReader.Item> {
 
     /** Only keeps this member from taking a message again that it has just handed back. */
     private static final Duration AFTER_HAND_BACK = Duration.ofMillis(100);
+
+    private static final Duration WAKE_DELAY = Duration.ofSeconds(1);
 
     /** A member takes more messages at a time when it is fast, and few when it is slow, so that other members get some. */
     private static final int MAX_RUNS = 256;
@@ -61,6 +64,7 @@ final class GroupReader implements EventSource<GroupReader.Item> {
 
     private final Set<Long> retrySteps = ConcurrentHashMap.newKeySet();
     private final AtomicInteger calls = new AtomicInteger();
+    private final AtomicBoolean isWaking = new AtomicBoolean();
     private volatile boolean isOpen;
     private volatile boolean isStopping;
 
@@ -286,11 +290,24 @@ final class GroupReader implements EventSource<GroupReader.Item> {
         return AfterFailure.POSTPONE;
     }
 
-    /** Sets no timer: this member would take the run as soon as it is due, and so always before the others. */
+    /** Sets no timer of its own: this member would take the run as soon as it is due, and so always before the others. */
     @Override
     public Mono<Void> release(List<Item> items, int failures, Duration pause) {
-        settle(items.get(0).progress(), AFTER_HAND_BACK, false).subscribe();
+        settle(items.get(0).progress(), AFTER_HAND_BACK, false)
+                .then(Mono.fromRunnable(this::wakeMembersSoon))
+                .subscribe();
         return Mono.empty();
+    }
+
+    /** Without a further message in the topic, the others would not look for a long time. */
+    private void wakeMembersSoon() {
+        if (isWaking.compareAndSet(false, true)) {
+            Mono.delay(WAKE_DELAY, settings.time().scheduler())
+                    .doOnTerminate(() -> isWaking.set(false))
+                    .then(Mono.defer(() -> store.wake(group)))
+                    .onErrorComplete()
+                    .subscribe();
+        }
     }
 
     /**

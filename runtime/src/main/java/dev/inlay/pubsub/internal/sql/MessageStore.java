@@ -52,6 +52,11 @@ public interface MessageStore {
     /** Deletes what is done, and lets the messages after it be taken. Can be repeated. */
     Mono<Void> settle(List<Settlement> settlements);
 
+    /** Lets all members of a group look for messages, unless they do that often enough by themselves. */
+    default Mono<Void> wake(int group) {
+        return Mono.empty();
+    }
+
     Mono<Long> count(String topic, String group);
 
     Mono<Usage> usage(String topic, String group);

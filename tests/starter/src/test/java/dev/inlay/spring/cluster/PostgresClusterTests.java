@@ -30,9 +30,11 @@ import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.IntConsumer;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
@@ -78,6 +80,46 @@ class PostgresClusterTests {
         @Topic(name = "payments", match = "event.data.startsWith('refunded')")
         void refunded(String payment) {
             refunds.add(payment);
+        }
+    }
+
+    /** The versions of an application whose enum gets a constant. */
+    @ImportAutoConfiguration({
+        InlayAutoConfiguration.class,
+        InlayPostgresAutoConfiguration.class,
+        InlayMethodAutoConfiguration.class
+    })
+    abstract static class Books {
+
+        final Set<Integer> booked = ConcurrentHashMap.newKeySet();
+    }
+
+    static class BooksForCards extends Books {
+
+        enum Method {
+            CARD
+        }
+
+        record Paid(int order, Method method) {}
+
+        @Topic(name = "payments")
+        void book(Paid paid) {
+            booked.add(paid.order());
+        }
+    }
+
+    static class BooksForWallets extends Books {
+
+        enum Method {
+            CARD,
+            WALLET
+        }
+
+        record Paid(int order, Method method) {}
+
+        @Topic(name = "payments")
+        void book(Paid paid) {
+            booked.add(paid.order());
         }
     }
 
@@ -236,6 +278,31 @@ class PostgresClusterTests {
         old.close();
         Set<String> refunds = start(BillingWithRefunds.class, "billing", "c").getBean(BillingWithRefunds.class).refunds;
         await().atMost(LIMIT).untilAsserted(() -> assertThat(refunds).containsExactly("refunded tea"));
+    }
+
+    @Test
+    void anEventWithANewConstantReachesTheNewVersionAndIsKeptAfterARollback() {
+        InlayRuntime old = start(BooksForCards.class, "books", "a").getBean(InlayRuntime.class);
+        IntConsumer pay = order -> old.client(PublishClient.class)
+                .blocking()
+                .publish("pubsub", "payments", Map.of("order", order, "method", "WALLET"));
+        RawTopicClient topics = old.client(RawTopicClient.class);
+        ConfigurableApplicationContext next = start(BooksForWallets.class, "books", "b");
+
+        IntStream.range(0, 40).forEach(pay);
+        await().atMost(LIMIT).until(() -> next.getBean(Books.class).booked.size() == 40);
+        assertThat(topics.deadLetters("pubsub", "payments", 1).block(LIMIT)).isEmpty();
+
+        next.close();
+        pay.accept(40);
+        await().atMost(LIMIT)
+                .untilAsserted(() -> assertThat(topics.subscriptions().block(LIMIT))
+                        .extracting(SubscriptionStatus::deadLetters)
+                        .containsExactly(1L));
+
+        Books books = start(BooksForWallets.class, "books", "c").getBean(Books.class);
+        topics.replay("pubsub", "payments").block(LIMIT);
+        await().atMost(LIMIT).until(() -> books.booked.contains(40));
     }
 
     @Test

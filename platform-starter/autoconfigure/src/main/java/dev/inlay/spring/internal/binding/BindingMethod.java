@@ -7,6 +7,13 @@ import dev.inlay.codec.CodecException;
 import dev.inlay.codec.GuardedCodec;
 import dev.inlay.codec.JsonCodec;
 import dev.inlay.error.ErrorMessages;
+import dev.inlay.internal.contract.ContractReader;
+import dev.inlay.internal.contract.Contracts;
+import dev.inlay.internal.contract.Declaration;
+import dev.inlay.internal.contract.NotUnderstoodException;
+import dev.inlay.internal.contract.WorkKind;
+import dev.inlay.internal.deadletter.UndeliverableException;
+import dev.inlay.internal.delivery.HandBackException;
 import dev.inlay.message.MessageHeaders;
 import dev.inlay.pubsub.DropEventException;
 import dev.inlay.spring.internal.call.BeanInvoker;
@@ -37,8 +44,11 @@ final class BindingMethod implements BindingRegistry.Handler {
     /** Bytes if there is no parameter for the data, so that they are not converted. */
     private final Type dataType;
 
+    private final Contracts contracts;
+    private final ContractReader reader;
+
     /** @throws InvalidMethodException if a parameter is for nothing that an event has */
-    BindingMethod(String binding, BeanMethod method, BeanFactory beans) {
+    BindingMethod(String binding, BeanMethod method, BeanFactory beans, Contracts contracts) {
         List<Type> forData = method.parameters().stream()
                 .filter(type -> type != MessageHeaders.class)
                 .toList();
@@ -56,17 +66,37 @@ final class BindingMethod implements BindingRegistry.Handler {
         this.json = new GuardedCodec(beans.getBean(JsonCodec.class));
         this.validation = DataValidation.of(beans, method);
         this.dataType = forData.isEmpty() ? byte[].class : forData.get(0);
+        this.contracts = contracts;
+        Declaration declaration = Declaration.of(WorkKind.LISTENER, "binding " + binding);
+        boolean isConverted = dataType != byte[].class && dataType != String.class;
+        this.reader = contracts.declare(isConverted ? declaration.withValue(dataType) : declaration, json);
     }
 
     @Override
     public Mono<Void> handle(byte[] data, MessageHeaders metadata) {
-        return Mono.defer(() -> call(data, read(data), metadata))
+        Mono<Void> call = Mono.defer(() -> call(data, read(data), metadata));
+        return (reader.readsAllValues() ? call : check(data).then(call))
                 .onErrorResume(
                         DropEventException.class,
                         dropped -> Mono.fromRunnable(() -> LOG.warn(
                                 "An event of binding {} is not delivered again: {}",
                                 binding,
                                 ErrorMessages.of(dropped))));
+    }
+
+    /** A field that this code lacks is no reason to wait, because many bindings would stop until the deployment ends. */
+    private Mono<Void> check(byte[] data) {
+        return contracts
+                .whenCurrent(List.of())
+                .then(Mono.<Void>fromRunnable(() -> reader.checkKnownFieldsNow(data)))
+                .onErrorMap(NotUnderstoodException.class, misfit -> {
+                    if (misfit.isUnderstoodByPeer()) {
+                        return new HandBackException(ErrorMessages.of(misfit));
+                    }
+                    return contracts.isStrict()
+                            ? misfit
+                            : new UndeliverableException(misfit.reason() + " (cure: " + misfit.cure() + ")");
+                });
     }
 
     private @Nullable Object read(byte[] data) {
@@ -78,10 +108,8 @@ final class BindingMethod implements BindingRegistry.Handler {
             return value;
         } catch (CodecException unreadable) {
             // The message of a parser quotes the payload.
-            throw new DropEventException(
-                    "its data cannot be read as " + dataType.getTypeName()
-                            + " (cure: a parameter of type String or byte[])",
-                    unreadable);
+            throw new UndeliverableException("its data cannot be read as " + dataType.getTypeName()
+                    + " (cure: a parameter of type String or byte[])");
         }
     }
 
@@ -89,6 +117,7 @@ final class BindingMethod implements BindingRegistry.Handler {
     private Mono<Void> call(byte[] data, @Nullable Object value, MessageHeaders metadata) {
         return validation
                 .check(value)
+                .onErrorMap(DropEventException.class, invalid -> new UndeliverableException(ErrorMessages.of(invalid)))
                 .then(Mono.defer(() -> invoker.deliver(
                         () -> UUID.nameUUIDFromBytes(data).toString(),
                         Map.of(),

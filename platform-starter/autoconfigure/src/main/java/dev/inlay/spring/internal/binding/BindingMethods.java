@@ -3,6 +3,7 @@ package dev.inlay.spring.internal.binding;
 import dev.inlay.InlayRuntime;
 import dev.inlay.binding.Binding;
 import dev.inlay.binding.internal.BindingRegistry;
+import dev.inlay.internal.contract.Contracts;
 import dev.inlay.spring.method.BeanMethod;
 import dev.inlay.spring.method.InvalidMethodException;
 import dev.inlay.spring.method.MethodKind;
@@ -54,7 +55,8 @@ public final class BindingMethods implements MethodKind<Binding>, ApplicationLis
     public void register(InlayRuntime runtime) {
         BindingRegistry bindings = runtime.client(BindingRegistry.class);
         registry = bindings;
-        methods.forEach((name, method) -> bindings.register(name, new BindingMethod(name, method, beans)));
+        methods.forEach((name, method) ->
+                bindings.register(name, new BindingMethod(name, method, beans, runtime.client(Contracts.class))));
         check();
     }
 

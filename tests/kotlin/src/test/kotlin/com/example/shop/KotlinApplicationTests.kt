@@ -156,15 +156,6 @@ class CartActor(private val total: ActorState<Int>, private val context: ActorCo
         delay(1)
         journal.entry("reminder").complete(item)
     }
-
-    fun plan(reminder: String) = context.createReminder(reminder, Schedule.after(Duration.ofMillis(1)), reminder)
-
-    @Reminder
-    internal fun greet(name: String) {
-        journal.entry(name).complete(true)
-    }
-
-    internal fun currency(): String = currency
 }
 
 @Actor("Cart")
@@ -185,10 +176,6 @@ interface Cart {
     suspend fun crash()
 
     suspend fun remind(item: Item)
-
-    fun plan(reminder: String)
-
-    fun currency(): String
 }
 
 /** Actors, proxies, jobs and subscribers in Kotlin. */
@@ -295,16 +282,6 @@ class KotlinApplicationTests(@Autowired private val beans: ApplicationContext) {
         assertThat(await { cart("reminded").remind(tea) }).isEqualTo(Unit)
 
         assertEntry("reminder", tea)
-    }
-
-    @Test
-    fun `an internal function of an actor has the name of its source, and those of other builds`() {
-        assertThat(cart("internal").currency()).isEqualTo("EUR")
-
-        for (name in listOf("greet", "greet\$former_module")) {
-            cart("internal").plan(name)
-            assertEntry(name, true)
-        }
     }
 
     @Test

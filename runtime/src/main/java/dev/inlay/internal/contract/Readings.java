@@ -71,7 +71,8 @@ final class Readings {
             return ofVersion(slot, index, List.of());
         }
         ContractEntry writer = history.find(fingerprint);
-        return new VersionReading(List.of(writer == null ? Stamp.writerOf(stamp, own) : writer, own), slot, false, List.of());
+        return new VersionReading(
+                List.of(writer == null ? Stamp.writerOf(stamp, own) : writer, own), slot, false, List.of());
     }
 
     private VersionReading ofVersion(Slot slot, int index, List<Difference> usual) {

@@ -88,7 +88,10 @@ class StoredValuesTests {
     }
 
     @JsonTypeInfo(use = JsonTypeInfo.Id.NAME, property = "type")
-    @JsonSubTypes({@JsonSubTypes.Type(value = Card.class, name = "card"), @JsonSubTypes.Type(value = Cash.class, name = "cash")})
+    @JsonSubTypes({
+        @JsonSubTypes.Type(value = Card.class, name = "card"),
+        @JsonSubTypes.Type(value = Cash.class, name = "cash")
+    })
     interface Payment {}
 
     record Card(String number) implements Payment {}
@@ -171,8 +174,8 @@ class StoredValuesTests {
     @ParameterizedTest
     @MethodSource("changes")
     void anEntryComesBackFromItsDocument(Case change) {
-        List<ContractEntry> entries = List.of(
-                Deployments.describe(Declaration.of(WorkKind.JOB, "a b").withValue(change.after())));
+        List<ContractEntry> entries =
+                List.of(Deployments.describe(Declaration.of(WorkKind.JOB, "a b").withValue(change.after())));
 
         assertThat(ContractDocuments.read(ContractDocuments.write(entries))).isEqualTo(entries);
     }

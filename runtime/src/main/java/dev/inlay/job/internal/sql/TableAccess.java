@@ -87,8 +87,15 @@ final class TableAccess {
         return caller.connectionTo(scope.product())
                 .flatMap(connection -> Mono.fromSupplier(() -> names.get(connection))
                         .switchIfEmpty(Mono.defer(
-                                () -> lookUp(caller).singleOptional().doOnNext(name -> names.put(connection, name)))))
+                                () -> lookUp(caller).singleOptional().doOnNext(name -> remember(connection, name)))))
                 .flatMap(Mono::justOrEmpty);
+    }
+
+    /** A refusal may be due to the role or the isolation of one transaction. It must not let the later jobs of its connection commit twice. */
+    private void remember(Object connection, Optional<String> name) {
+        if (name.isPresent() || !condition.equals(FOR_RESULTS)) {
+            names.put(connection, name);
+        }
     }
 
     private Mono<String> lookUp(TaskTable.Caller caller) {

@@ -196,6 +196,18 @@ class ExactlyOnceTests {
         assertAtLeastOnce(strict, url, home);
     }
 
+    @Test
+    void aTransactionWithAnotherRoleLeavesTheGuaranteeToTheNextOnItsConnection(@TempDir Path home) {
+        try (HikariDataSource single = Instance.pool(Postgres.newDatabase(), 1);
+                Instance other = Studio.start(Access.JDBC, single, home)) {
+            Script.of((id, run) -> other.bean(JdbcTemplate.class).execute("SET LOCAL ROLE pg_monitor"))
+                    .complete(other, Chores::transactional);
+
+            assertThat(Script.of(Script.failingAfterCommit(other.notes())).complete(other, Chores::transactional))
+                    .containsExactly(1);
+        }
+    }
+
     private static void assertAtLeastOnce(HikariDataSource own, String clusterUrl, Path home) {
         String cluster = "inlay.cluster.metadata.connectionString=" + clusterUrl.substring("jdbc:".length());
         try (own;

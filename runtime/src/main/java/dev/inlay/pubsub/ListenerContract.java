@@ -96,10 +96,11 @@ final class ListenerContract {
             ContractReader reader = Objects.requireNonNull(byPath.get(path));
             Map<String, DeliveryStatus> statuses = new HashMap<>();
             // The later events of a key must not overtake one that is left.
-            Map<@Nullable String, DeliveryStatus> leftKeys = new HashMap<>();
+            Map<String, DeliveryStatus> leftKeys = new HashMap<>();
             events.forEach((id, event) -> {
                 String key = event.message().key();
-                DeliveryStatus status = leftKeys.containsKey(key) ? leftKeys.get(key) : check(reader, event);
+                DeliveryStatus status =
+                        key != null && leftKeys.containsKey(key) ? leftKeys.get(key) : check(reader, event);
                 if (status != null) {
                     statuses.put(id, status);
                     if (key != null && status.kind() == Kind.LEFT) {

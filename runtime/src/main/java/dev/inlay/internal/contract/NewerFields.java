@@ -1,7 +1,6 @@
 package dev.inlay.internal.contract;
 
 import dev.inlay.codec.JsonText;
-import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -158,25 +157,25 @@ public final class NewerFields {
 
         /** @param depth that of the elements */
         private byte[] list(byte[] storedJson, byte[] knownJson, byte[] json, List<Difference> fields, int depth) {
-            Map<ByteBuffer, Deque<byte[]>> storedByKnown =
+            Map<String, Deque<byte[]>> storedByKnown =
                     pairs(JsonText.elements(storedJson), JsonText.elements(knownJson), fields, depth);
-            Set<ByteBuffer> found = new HashSet<>();
+            Set<String> found = new HashSet<>();
             List<byte[]> merged = new ArrayList<>();
             boolean hasNew = false;
             for (byte[] element : JsonText.elements(json)) {
-                Deque<byte[]> same = storedByKnown.get(ByteBuffer.wrap(element));
+                Deque<byte[]> same = storedByKnown.get(bytesAsText(element));
                 byte[] stored = same == null ? null : same.poll();
                 hasNew |= stored == null;
-                found.add(ByteBuffer.wrap(element));
+                found.add(bytesAsText(element));
                 merged.add(stored == null ? element : value(stored, element, element, fields, depth));
             }
-            for (Map.Entry<ByteBuffer, Deque<byte[]>> left : storedByKnown.entrySet()) {
+            for (Map.Entry<String, Deque<byte[]>> left : storedByKnown.entrySet()) {
                 for (byte[] stored : left.getValue()) {
                     // A new element may be this one after a change, and of equal ones any may have been removed.
                     if (hasNew || found.contains(left.getKey())) {
                         lose(firstIn(stored, fields, depth));
                     } else {
-                        remove(stored, left.getKey().array(), fields, depth);
+                        remove(stored, left.getKey().getBytes(StandardCharsets.ISO_8859_1), fields, depth);
                     }
                 }
             }
@@ -184,7 +183,7 @@ public final class NewerFields {
         }
 
         /** A set is not written in the order in which it was read, so the elements are paired by the fields that both versions have. */
-        private Map<ByteBuffer, Deque<byte[]>> pairs(
+        private Map<String, Deque<byte[]>> pairs(
                 List<byte[]> stored, List<byte[]> known, List<Difference> fields, int depth) {
             Set<String> names = new TreeSet<>(names(stored));
             names.retainAll(names(known));
@@ -193,19 +192,19 @@ public final class NewerFields {
                     .filter(ValuePath.Into.class::isInstance)
                     .findFirst()
                     .ifPresent(step -> names.remove(((ValuePath.Into) step).name())));
-            Function<byte[], List<ByteBuffer>> common = element -> {
+            Function<byte[], List<String>> common = element -> {
                 Map<String, byte[]> values = fieldsOf(element);
                 return names.stream()
-                        .map(name -> ByteBuffer.wrap(values.getOrDefault(name, new byte[0])))
+                        .map(name -> bytesAsText(values.getOrDefault(name, new byte[0])))
                         .toList();
             };
-            Map<List<ByteBuffer>, Deque<byte[]>> unpaired =
+            Map<List<String>, Deque<byte[]>> unpaired =
                     stored.stream().collect(Collectors.groupingBy(common, Collectors.toCollection(ArrayDeque::new)));
-            Map<ByteBuffer, Deque<byte[]>> pairs = new HashMap<>();
+            Map<String, Deque<byte[]>> pairs = new HashMap<>();
             for (byte[] element : known) {
                 Deque<byte[]> same = unpaired.get(common.apply(element));
                 if (same != null && !same.isEmpty()) {
-                    pairs.computeIfAbsent(ByteBuffer.wrap(element), any -> new ArrayDeque<>())
+                    pairs.computeIfAbsent(bytesAsText(element), any -> new ArrayDeque<>())
                             .add(same.remove());
                 }
             }

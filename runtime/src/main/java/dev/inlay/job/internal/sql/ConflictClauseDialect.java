@@ -3,12 +3,16 @@ package dev.inlay.job.internal.sql;
 import dev.inlay.internal.sql.PostgresProbes;
 import dev.inlay.internal.sql.Row;
 import dev.inlay.internal.sql.Session;
+import java.lang.reflect.Array;
 import java.sql.SQLException;
 import java.util.Arrays;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Set;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 import reactor.core.publisher.Mono;
 
 /** PostgreSQL and SQLite, which have {@code on conflict} and {@code returning}. Only PostgreSQL gets tasks from transactions. */
@@ -38,9 +42,20 @@ final class ConflictClauseDialect implements JobDialect {
             from unnest(?::text[], ?::bigint[], ?::text[], ?::bigint[], ?::bigint[], ?::bigint[], ?::bytea[], ?::bytea[])
               as task (job_key, generation, queue, due_at, tick_at, created_at, definition, data)""";
 
+    private static final String ROWS = " select * from unnest(?::text[], ?::bigint[], ?::int[], ?::int[], ?::text[], ?::bigint[],"
+            + " ?::bigint[], ?::bigint[], ?::bytea[], ?::bytea[])";
+
+    private static final List<Class<?>> COLUMNS = List.of(
+            String.class, Long.class, Integer.class, Integer.class, String.class, Long.class, Long.class, Long.class, byte[].class, byte[].class);
+
+    /** Without the two counters. */
+    private static final List<Class<?>> TASK_COLUMNS =
+            COLUMNS.stream().filter(type -> type != Integer.class).toList();
+
     private final JobScope scope;
     private final String jobs;
     private final String insert;
+    private final String insertAll;
     private final String skipLocked;
     private final String claim;
     private final String queues;
@@ -50,6 +65,7 @@ final class ConflictClauseDialect implements JobDialect {
         this.scope = scope;
         this.jobs = scope.jobs();
         this.insert = JobRows.insertInto(jobs);
+        this.insertAll = insert + ROWS + OR_KEEP + " returning job_key";
         this.skipLocked = scope.isShared() ? " for update skip locked" : "";
         // With a join, the planner may read the whole index.
         String isDue = scope.isShared() ? "= any(array(select job_key from due))" : "in (select job_key from due)";
@@ -82,6 +98,20 @@ final class ConflictClauseDialect implements JobDialect {
     @Override
     public String insertIfAbsent() {
         return insert + VALUES + OR_KEEP;
+    }
+
+    @Override
+    public Update.@Nullable Combined insertAllIfAbsent() {
+        return scope.isShared() ? this::insertAll : null;
+    }
+
+    /** Of two rows with one key, the first is inserted. */
+    private long[] insertAll(Session session, List<@Nullable Object[]> rows) throws SQLException {
+        Set<String> inserted = new HashSet<>(
+                session.query(insertAll, row -> row.require(0, String.class), columns(rows, COLUMNS)));
+        return rows.stream()
+                .mapToLong(row -> inserted.remove((String) row[0]) ? 1 : 0)
+                .toArray();
     }
 
     @Override
@@ -194,25 +224,18 @@ final class ConflictClauseDialect implements JobDialect {
     public Update insertTasks(String table, List<Object[]> rows) {
         return rows.size() == 1
                 ? new Update(JobRows.insertInto(table) + " values " + JobRows.TASK_VALUES, () -> rows.get(0))
-                : new Update(JobRows.insertInto(table) + TASKS, () -> columns(rows));
+                : new Update(JobRows.insertInto(table) + TASKS, () -> columns(rows, TASK_COLUMNS));
     }
 
-    private static Object[] columns(List<Object[]> rows) {
-        int size = rows.size();
-        Object[][] columns = {
-            new String[size],
-            new Long[size],
-            new String[size],
-            new Long[size],
-            new Long[size],
-            new Long[size],
-            new byte[size][],
-            new byte[size][]
-        };
-        for (int index = 0; index < size; index++) {
-            for (int column = 0; column < columns.length; column++) {
-                columns[column][index] = rows.get(index)[column];
+    private static Object[] columns(List<? extends @Nullable Object[]> rows, List<Class<?>> types) {
+        Object[] columns = new Object[types.size()];
+        for (int column = 0; column < columns.length; column++) {
+            @Nullable Object[] values = (Object[]) Array.newInstance(types.get(column), rows.size());
+            for (int index = 0; index < values.length; index++) {
+                @Nullable Object[] row = rows.get(index);
+                values[index] = row[column];
             }
+            columns[column] = values;
         }
         return columns;
     }

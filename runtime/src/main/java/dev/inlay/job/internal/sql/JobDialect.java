@@ -6,6 +6,7 @@ import java.sql.SQLException;
 import java.util.List;
 import java.util.function.Function;
 import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
 import reactor.core.publisher.Mono;
 
 /** The statements for the {@link JobTables} that differ between databases. Keys, queues and ids are as they are stored. */
@@ -32,6 +33,11 @@ interface JobDialect {
 
     /** Takes the values of {@link JobRows#ALL}, and changes no row if the key exists. */
     String insertIfAbsent();
+
+    /** The same for several rows; null if the database cannot tell which of them it has inserted. */
+    default Update.@Nullable Combined insertAllIfAbsent() {
+        return null;
+    }
 
     /** The same with the key once more. Does not wait for a transaction that is changing the existing job. */
     String insertUnlessVisible();

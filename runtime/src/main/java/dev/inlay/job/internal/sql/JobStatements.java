@@ -56,7 +56,10 @@ public final class JobStatements {
     }
 
     Update create(Trigger first, Supplier<String> queue, @Nullable Any data, boolean overwrite) {
-        return new Update(overwrite ? replace : create, () -> rows.values(first, queue.get(), data));
+        return new Update(
+                overwrite ? replace : create,
+                () -> rows.values(first, queue.get(), data),
+                overwrite ? null : rows.dialect().insertAllIfAbsent());
     }
 
     /** Keeps an existing job, and does not wait for a transaction that is changing that job. */

@@ -131,10 +131,17 @@ public final class JobWriter {
             return null;
         };
         long bytes = batch.stream().mapToLong(operation -> operation.bytes).sum();
-        boolean isOneStatement = batch.size() == 1 && batch.get(0) instanceof Single;
-        return (isOneStatement ? database.run(bytes, work) : database.transaction(bytes, work))
+        return (isOneStatement(batch) ? database.run(bytes, work) : database.transaction(bytes, work))
                 .onErrorMap(error -> failure(error, hasBegun.get()))
                 .publishOn(results);
+    }
+
+    private static boolean isOneStatement(List<Operation<?>> batch) {
+        return batch.get(0) instanceof Single first
+                && (batch.size() == 1 || first.update.combined() != null)
+                && batch.stream()
+                        .allMatch(each -> each instanceof Single single
+                                && single.update.sql().equals(first.update.sql()));
     }
 
     private Exception failure(Throwable error, boolean hasBegun) {
@@ -170,9 +177,13 @@ public final class JobWriter {
     private static void execute(Session session, String sql, List<Single> updates) throws SQLException {
         List<@Nullable Object[]> parameters = new ArrayList<>(updates.size());
         updates.forEach(single -> parameters.add(single.update.parameters().get()));
-        long[] changed = parameters.size() == 1
-                ? new long[] {session.update(sql, parameters.get(0))}
-                : session.batch(sql, parameters);
+        Update.Combined combined = updates.get(0).update.combined();
+        long[] changed;
+        if (parameters.size() == 1) {
+            changed = new long[] {session.update(sql, parameters.get(0))};
+        } else {
+            changed = combined == null ? session.batch(sql, parameters) : combined.execute(session, parameters);
+        }
         for (int i = 0; i < changed.length; i++) {
             if (changed[i] < 0) {
                 // Each operation is then repeated alone.

@@ -102,6 +102,19 @@ public abstract class JobStoreRules {
     }
 
     @Test
+    void ofJobsThatAreCreatedTogetherOnlyTheFirstWithEachKeyIsStored() {
+        List<Boolean> created = get(Flux.range(0, 60)
+                .flatMapSequential(n -> store.create(app("job" + n / 2, LATER), false, n % 4 == 0 ? DATA : null, false))
+                .collectList());
+
+        for (int job = 0; job < 30; job++) {
+            assertThat(created.subList(2 * job, 2 * job + 2)).containsExactly(true, false);
+            assertThat(get(store.get(app("job" + job, LATER).key())).getJob().getData())
+                    .isEqualTo(job % 2 == 0 ? DATA : Any.getDefaultInstance());
+        }
+    }
+
+    @Test
     void listsAndDeletesJobsByPrefix() {
         stored("b", LATER);
         stored("a", LATER);

@@ -29,4 +29,17 @@ public record Invocation(
     public Invocation alsoShownTo(Consumer<SupervisedRun> other) {
         return new Invocation(id, mayBeRepeat, context, timeout, run.andThen(other), scope);
     }
+
+    /** The same with a second scope inside of its own. */
+    public Invocation alsoIn(Supplier<AutoCloseable> inner) {
+        return new Invocation(id, mayBeRepeat, context, timeout, run, () -> {
+            AutoCloseable outer = scope.get();
+            AutoCloseable opened = inner.get();
+            return () -> {
+                try (outer) {
+                    opened.close();
+                }
+            };
+        });
+    }
 }

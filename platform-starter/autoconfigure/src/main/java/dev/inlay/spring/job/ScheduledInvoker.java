@@ -76,7 +76,7 @@ final class ScheduledInvoker implements MethodInvoker {
                             Objects.requireNonNullElse(spring.getObservationRegistry(), ObservationRegistry.NOOP))
                     .parentObservation(subscriber.getOrDefault(ObservationThreadLocalAccessor.KEY, null));
             AtomicReference<@Nullable SupervisedRun> run = new AtomicReference<>();
-            Mono<Void> call = invoker.invoke(invocation.alsoShownTo(run::set), arguments)
+            Mono<Void> call = invoker.invoke(invocation.alsoShownTo(run::set).alsoIn(observation::openScope), arguments)
                     .doOnSuccess(done -> context.setComplete(true))
                     .doOnError(failure -> isFailure(failure, run.get()), failure -> {
                         observation.error(FatalErrorException.unwrap(failure));

@@ -16,16 +16,22 @@ import dev.inlay.job.internal.run.JobRegistry;
 import dev.inlay.workflow.ActivityContext;
 import dev.inlay.workflow.WorkflowStatus;
 import io.micrometer.observation.Observation;
+import io.micrometer.observation.ObservationRegistry;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.springframework.jdbc.core.JdbcTemplate;
 import reactor.core.publisher.Mono;
 
-/** What annotations and Spring's settings for schedules mean for a run. */
+/** What annotations, the size of the pool and Spring's settings for schedules mean for a run. */
 class RunDeclarationTests {
     private static HikariDataSource pool;
     private static Instance app;
@@ -122,7 +128,9 @@ class RunDeclarationTests {
     void theFailureOfAScheduledMethodReachesSpringsErrorHandlerAndObservation() {
         Studio studio = app.bean(Studio.class);
         IllegalStateException failure = new IllegalStateException("no recipients");
+        AtomicReference<Observation> current = new AtomicReference<>();
         Script.named("digest", (id, run) -> {
+            current.set(app.bean(ObservationRegistry.class).getCurrentObservation());
             throw failure;
         });
 
@@ -132,9 +140,69 @@ class RunDeclarationTests {
         eventually(() -> assertThat(studio.scheduledExecutions).hasSize(1));
         Observation.Context execution = studio.scheduledExecutions.get(0);
         assertThat(execution.getName()).isEqualTo("tasks.scheduled.execution");
+        assertThat(current.get().getContext()).isSameAs(execution);
         assertThat(execution.getError()).isSameAs(failure);
         assertThat(execution.getLowCardinalityKeyValues())
                 .map(tag -> tag.getKey() + "=" + tag.getValue())
                 .contains("code.function=digest", "code.namespace=" + Chores.class.getName(), "outcome=ERROR");
+    }
+
+    @Test
+    void aBacklogLeavesAConnectionToRequests() {
+        CountDownLatch end = new CountDownLatch(1);
+        Script inTwoTransactions = Script.of((id, run) -> app.notes().inNewTransaction(() -> {
+            app.notes().add(id, run);
+            if (run > 1) {
+                awaitUninterrupted(end);
+            }
+        }));
+        inTwoTransactions.complete(app, Chores::rollingBack);
+        List<String> tasks = Stream.generate(() -> inTwoTransactions.enqueue(app, Chores::rollingBack))
+                .limit(30)
+                .toList();
+        try {
+            eventually(() -> assertThat(pool.getHikariPoolMXBean().getActiveConnections())
+                    .isGreaterThanOrEqualTo(4));
+
+            assertThat(app.notes().runsOf(inTwoTransactions.id())).containsExactly(1);
+        } finally {
+            end.countDown();
+        }
+        tasks.forEach(task -> inTwoTransactions.awaitEnd(app, task));
+        assertThat(app.notes().runsOf(inTwoTransactions.id())).hasSize(31);
+    }
+
+    /** Short tasks make the instance claim ahead. */
+    @Test
+    void tasksThatWereClaimedAheadOfLongOnesGoBackToTheStore() {
+        CountDownLatch end = new CountDownLatch(1);
+        Script script = Script.of((id, run) -> {
+            if (run > 200) {
+                end.await();
+            }
+        });
+        String waiting = "SELECT count(*) FROM inlay_cluster_jobs WHERE queue LIKE '%target:%Chores.transactional%'";
+        app.jobs().pause("Chores.transactional");
+        List<String> tasks = Stream.generate(() -> script.enqueue(app, Chores::transactional))
+                .limit(260)
+                .toList();
+        app.jobs().resume("Chores.transactional");
+        try {
+            eventually(() -> assertThat(script.runs()).hasValueGreaterThan(200));
+
+            eventually(() -> assertThat(app.bean(JdbcTemplate.class).queryForObject(waiting, Integer.class))
+                    .isGreaterThanOrEqualTo(60 - pool.getMaximumPoolSize()));
+        } finally {
+            end.countDown();
+        }
+        tasks.forEach(task -> script.awaitEnd(app, task));
+    }
+
+    private static void awaitUninterrupted(CountDownLatch latch) {
+        try {
+            latch.await();
+        } catch (InterruptedException e) {
+            throw new IllegalStateException(e);
+        }
     }
 }

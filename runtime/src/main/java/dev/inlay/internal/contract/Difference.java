@@ -99,7 +99,7 @@ record Difference(Type type, ValuePath path, String name, List<String> others, b
         String ignore =
                 "annotate the " + (isParameter ? "method" : "class") + " with @JsonIgnoreProperties(\"" + name + "\")";
         return switch (type) {
-            case ADDED, REQUIRED -> "make the " + noun() + " optional, or give it a default";
+            case ADDED, REQUIRED -> "make the " + noun() + " optional, with a type such as Integer instead of int";
             case REMOVED, REJECTED -> "if the value is not needed, " + ignore;
             case RENAMED ->
                 "if it was renamed, annotate the new " + noun() + " with @JsonAlias(\"" + name

@@ -19,6 +19,7 @@ import tools.jackson.databind.JavaType;
 import tools.jackson.databind.PropertyName;
 import tools.jackson.databind.ValueDeserializer;
 import tools.jackson.databind.annotation.JsonDeserialize;
+import tools.jackson.databind.cfg.PackageVersion;
 import tools.jackson.databind.deser.SettableBeanProperty;
 import tools.jackson.databind.deser.ValueInstantiator;
 import tools.jackson.databind.deser.bean.BeanDeserializerBase;
@@ -94,7 +95,14 @@ record Jackson3Outlines(JsonMapper mapper) {
                 isCustom ? Object.class : property.getType(),
                 property.isCreatorProperty()
                         && (property.isRequired()
+                                || (property.getType().isPrimitive() && needsPrimitives(config))
                                 || config.isEnabled(DeserializationFeature.FAIL_ON_MISSING_CREATOR_PROPERTIES)));
+    }
+
+    /** Before 3.2, Jackson treats an absent primitive as a null. */
+    private static boolean needsPrimitives(DeserializationConfig config) {
+        return config.isEnabled(DeserializationFeature.FAIL_ON_NULL_FOR_PRIMITIVES)
+                && PackageVersion.VERSION.getMinorVersion() < 2;
     }
 
     private static TypeOutline subtypes(JavaType type, TypeDeserializer typed, DeserializationContext context) {

@@ -3,6 +3,7 @@ package dev.inlay.actor;
 import dev.inlay.app.AppChannel;
 import dev.inlay.app.CallbackPaths;
 import dev.inlay.app.ReminderData;
+import dev.inlay.app.internal.RouteHeader;
 import dev.inlay.app.internal.Unreachable;
 import dev.inlay.codec.JsonCodec;
 import dev.inlay.message.InvokeRequest;
@@ -57,8 +58,13 @@ final class AppActorHost implements ActorHost {
             if (channel == null) {
                 return Mono.error(new IllegalStateException("the application has no port that can be called"));
             }
-            return channel.invoke(request.withMethod(CallbackPaths.actor(actor.type(), actor.id(), path))
-                            .withHeaders(TraceHeaders.withTraceParent(request.headers())))
+            InvokeRequest addressed = request.withMethod(CallbackPaths.actor(actor.type(), actor.id(), path))
+                    .withHeaders(TraceHeaders.withTraceParent(request.headers()));
+            // The application has listed the type, and so has a route for its methods. Many have none for
+            // deactivations.
+            return (path.isEmpty()
+                            ? channel.invokeRoute(addressed).switchIfEmpty(RouteHeader.notFound())
+                            : channel.invoke(addressed))
                     .flatMap(response -> response.status() == OK ? Mono.just(response) : failed(actor, path, response));
         });
     }

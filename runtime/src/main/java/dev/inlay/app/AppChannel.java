@@ -40,6 +40,14 @@ public interface AppChannel {
         return false;
     }
 
+    /**
+     * Sends a request that the runtime itself makes to a route that the application may lack. Empty if the application is known to have no
+     * such route; its error handling then does not get the request.
+     */
+    default Mono<InvokeResponse> invokeRoute(InvokeRequest request) {
+        return invoke(request);
+    }
+
     /** Converts headers whose values are text, unlike those that are passed on from another request, for {@link #invoke}. */
     default MessageHeaders encode(MessageHeaders text) {
         return text;

@@ -40,7 +40,7 @@ public final class ConfigurationRequest {
                 .add("dapr-app-id", appId)
                 .build();
         return application
-                .invoke(new InvokeRequest(appId, "GET", "dapr/config", "", headers, MessageBody.empty()))
+                .invokeRoute(new InvokeRequest(appId, "GET", "dapr/config", "", headers, MessageBody.empty()))
                 .flatMap(ConfigurationRequest::read)
                 .onErrorResume(error -> {
                     LOG.warn(

@@ -2,6 +2,7 @@ package dev.inlay.configuration;
 
 import dev.inlay.app.AppChannel;
 import dev.inlay.app.CallbackPaths;
+import dev.inlay.app.internal.RouteHeader;
 import dev.inlay.block.BlockContext;
 import dev.inlay.configuration.internal.ApiSubscriptions;
 import dev.inlay.configuration.internal.ItemsJson;
@@ -146,9 +147,10 @@ final class DefaultApiSubscriptions implements ApiSubscriptions {
             return Mono.error(InlayException.of(CommonError.APP_CHANNEL_NIL));
         }
         return application
-                .invoke(new InvokeRequest(context.app().appId(), "POST", path)
+                .invokeRoute(new InvokeRequest(context.app().appId(), "POST", path)
                         .withHeaders(MessageHeaders.of("content-type", "application/json"))
                         .withBody(MessageBody.of(body)))
+                .switchIfEmpty(RouteHeader.notFound())
                 .map(response -> {
                     response.body().release();
                     if (response.status() != 200) {

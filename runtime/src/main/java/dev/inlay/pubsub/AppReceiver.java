@@ -112,9 +112,14 @@ final class AppReceiver implements EventReceiver {
             Function<byte[], T> reader,
             T ifNotFound) {
         return application
-                .invoke(AppRoute.request(context.app().appId(), "POST", path)
+                .invokeRoute(AppRoute.request(context.app().appId(), "POST", path)
                         .withHeaders(headers)
                         .withBody(MessageBody.of(body)))
+                // Status 404 would discard the event, although an instance of another version may have the route.
+                .switchIfEmpty(Mono.error(() -> new RejectedEventException(
+                        "the application has no route for POST " + path
+                                + " (cure: add it, or correct the subscription)",
+                        0)))
                 .flatMap(response -> read(response, path, reader, ifNotFound));
     }
 

@@ -344,9 +344,10 @@ final class Subscriptions implements TopicRegistry, ListenerRegistry {
                 .add("content-type", "application/json")
                 .add("dapr-app-id", context.app().appId())
                 .build();
-        return retried(application.invoke(new InvokeRequest(
+        return retried(application.invokeRoute(new InvokeRequest(
                         context.app().appId(), "GET", "dapr/subscribe", "", headers, MessageBody.empty())))
-                .flatMap(this::read);
+                .flatMap(this::read)
+                .defaultIfEmpty(List.of());
     }
 
     /** Repeats calls without a response. An invalid response, such as a login page, would be the same again. */

@@ -3,6 +3,8 @@ package dev.inlay.spring.autoconfigure;
 import dev.inlay.annotation.InternalApi;
 import dev.inlay.app.AppChannel;
 import dev.inlay.spring.InlayProperties;
+import dev.inlay.spring.internal.web.MissingRouteMapping;
+import dev.inlay.spring.internal.web.MissingRouteResolver;
 import dev.inlay.spring.internal.web.RouteHeaderFilter;
 import dev.inlay.spring.internal.web.RouteHeaderInterceptor;
 import dev.inlay.spring.serving.ApplicationWebServer;
@@ -55,6 +57,12 @@ public class InlayServingAutoConfiguration {
         RouteHeaderFilter inlayRouteHeaderFilter() {
             return new RouteHeaderFilter();
         }
+
+        @Bean
+        @ConditionalOnMissingBean
+        MissingRouteMapping inlayMissingRouteMapping(ApplicationContext context) {
+            return new MissingRouteMapping(context);
+        }
     }
 
     @Configuration(proxyBeanMethods = false)
@@ -65,9 +73,7 @@ public class InlayServingAutoConfiguration {
         @ConditionalOnMissingBean
         AppChannel inlayAppChannel(
                 ApplicationWebServer server, ApplicationContext context, InlayProperties properties) {
-            return properties.invoke().inMemory()
-                    ? new LoopbackAppChannel(server, context)
-                    : new LoopbackAppChannel(server);
+            return new LoopbackAppChannel(server, context, properties.invoke().inMemory());
         }
     }
 
@@ -80,6 +86,12 @@ public class InlayServingAutoConfiguration {
         @ConditionalOnMissingBean(name = "inlayRouteHeaderInterceptor")
         MappedInterceptor inlayRouteHeaderInterceptor() {
             return new MappedInterceptor(null, new RouteHeaderInterceptor());
+        }
+
+        @Bean
+        @ConditionalOnMissingBean
+        MissingRouteResolver inlayMissingRouteResolver() {
+            return new MissingRouteResolver();
         }
     }
 }

@@ -1,5 +1,6 @@
 package dev.inlay.spring.serving;
 
+import dev.inlay.app.internal.RouteHeader;
 import dev.inlay.message.InvokeRequest;
 import dev.inlay.message.InvokeResponse;
 import dev.inlay.message.MessageBody;
@@ -16,7 +17,7 @@ import reactor.core.publisher.Mono;
 import reactor.core.scheduler.Schedulers;
 
 /**
- * Sends the runtime's requests to the init endpoints with the JDK's small client. Every application gets them at its start, and
+ * Sends the runtime's requests to the init endpoints with the JDK's small client. An application that may serve them gets them at its start, and
  * Reactor Netty's client would load hundreds of classes for them that an application needs only if it is called.
  */
 final class BlockingInitRequest {
@@ -37,11 +38,15 @@ final class BlockingInitRequest {
                 && request.verb().equals("GET")
                 && request.query().isEmpty()
                 && request.body().length() == 0
-                && request.headers()
-                        .equals(MessageHeaders.builder()
-                                .add("content-type", "application/json")
-                                .add("dapr-app-id", request.appId())
-                                .build());
+                && (request.headers().equals(ownHeaders(request).build())
+                        || request.headers()
+                                .equals(ownHeaders(request)
+                                        .add(RouteHeader.NAME, RouteHeader.VALUE)
+                                        .build()));
+    }
+
+    private static MessageHeaders.Builder ownHeaders(InvokeRequest request) {
+        return MessageHeaders.builder().add("content-type", "application/json").add("dapr-app-id", request.appId());
     }
 
     /**

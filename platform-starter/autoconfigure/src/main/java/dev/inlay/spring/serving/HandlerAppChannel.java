@@ -8,6 +8,7 @@ import dev.inlay.message.InvokeRequest;
 import dev.inlay.message.InvokeResponse;
 import dev.inlay.message.MessageBody;
 import dev.inlay.message.MessageHeaders;
+import dev.inlay.spring.internal.web.RouteCalls;
 import dev.inlay.time.internal.ApplicationCode;
 import java.net.URI;
 import java.net.URISyntaxException;
@@ -48,9 +49,11 @@ public final class HandlerAppChannel implements AppChannel {
     private static final URI BASE_URI = URI.create("http://localhost");
 
     private final HttpHandler handler;
+    private final RouteCalls routes;
 
     public HandlerAppChannel(HttpHandler handler) {
         this.handler = handler;
+        this.routes = new RouteCalls(this::invoke, new HandlerRoutes(handler));
     }
 
     @Override
@@ -74,6 +77,11 @@ public final class HandlerAppChannel implements AppChannel {
     }
 
     @Override
+    public Mono<InvokeResponse> invokeRoute(InvokeRequest request) {
+        return routes.invoke(request);
+    }
+
+    @Override
     public boolean reportsRoutes() {
         return true;
     }
@@ -90,7 +98,7 @@ public final class HandlerAppChannel implements AppChannel {
 
     private void handle(InvokeRequest request, HandlerRequest handlerRequest, MonoSink<InvokeResponse> sink) {
         Disposable.Swap handling = Disposables.swap();
-        HandlerResponse response = new HandlerResponse(sink, handling);
+        HandlerResponse response = new HandlerResponse(sink::success, handling);
         boolean isHead = HttpMethod.HEAD.equals(handlerRequest.getMethod());
         ServerHttpResponse decorated = isHead ? new HttpHeadResponseDecorator(response) : response;
         sink.onCancel(handling);

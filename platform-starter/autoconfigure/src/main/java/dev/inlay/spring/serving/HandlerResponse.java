@@ -8,6 +8,7 @@ import dev.inlay.spring.message.DataBuffers;
 import dev.inlay.spring.message.HeaderConverter;
 import dev.inlay.time.internal.ApplicationCode;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.Consumer;
 import org.reactivestreams.Publisher;
 import org.springframework.core.io.buffer.DataBuffer;
 import org.springframework.core.io.buffer.DefaultDataBufferFactory;
@@ -19,7 +20,6 @@ import org.springframework.http.server.reactive.AbstractServerHttpResponse;
 import reactor.core.Disposable;
 import reactor.core.publisher.Flux;
 import reactor.core.publisher.Mono;
-import reactor.core.publisher.MonoSink;
 
 /**
  * Converts the response that the application writes to an {@link InvokeResponse}. See {@link HandlerAppChannel} for the
@@ -27,7 +27,7 @@ import reactor.core.publisher.MonoSink;
  */
 final class HandlerResponse extends AbstractServerHttpResponse {
 
-    private final MonoSink<InvokeResponse> sink;
+    private final Consumer<InvokeResponse> sink;
     private final Disposable handling;
     private final AtomicBoolean emitted = new AtomicBoolean();
 
@@ -35,7 +35,7 @@ final class HandlerResponse extends AbstractServerHttpResponse {
      * @param sink gets the response when it is committed
      * @param handling the subscription to the handler, disposed if the caller cancels the response body
      */
-    HandlerResponse(MonoSink<InvokeResponse> sink, Disposable handling) {
+    HandlerResponse(Consumer<InvokeResponse> sink, Disposable handling) {
         super(DefaultDataBufferFactory.sharedInstance);
         this.sink = sink;
         this.handling = handling;
@@ -81,7 +81,7 @@ final class HandlerResponse extends AbstractServerHttpResponse {
     private void emit(MessageBody body) {
         if (emitted.compareAndSet(false, true)) {
             MessageHeaders headers = HeaderConverter.toMessageHeaders(getHeaders());
-            sink.success(new InvokeResponse(getStatusCode().value(), headers, body));
+            sink.accept(new InvokeResponse(getStatusCode().value(), headers, body));
         }
     }
 

@@ -38,6 +38,11 @@ public final class HiddenPaths {
             }
 
             @Override
+            public Mono<InvokeResponse> invokeRoute(InvokeRequest request) {
+                return invokeUnlessHidden(application::invokeRoute, request);
+            }
+
+            @Override
             public boolean reportsRoutes() {
                 return application.reportsRoutes();
             }

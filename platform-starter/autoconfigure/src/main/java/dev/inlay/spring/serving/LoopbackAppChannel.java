@@ -5,6 +5,8 @@ import dev.inlay.app.AppChannel;
 import dev.inlay.app.HttpAppChannel;
 import dev.inlay.message.InvokeRequest;
 import dev.inlay.message.InvokeResponse;
+import dev.inlay.spring.internal.web.RouteCalls;
+import dev.inlay.spring.internal.web.ServletRoutes;
 import java.net.URI;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -29,19 +31,30 @@ public final class LoopbackAppChannel implements AppChannel {
     /** Null if only sockets are to be used. */
     private final @Nullable ApplicationContext application;
 
+    /** Null if only a request tells whether there is a route. */
+    private final @Nullable RouteCalls routes;
+
     private volatile @Nullable Route route;
 
     /** Creates a channel that uses only sockets. */
     public LoopbackAppChannel(ApplicationWebServer server) {
         this.server = server;
         this.application = null;
+        this.routes = null;
     }
 
     /** Creates a channel that uses connections in memory if the web server of the application allows it. */
     public LoopbackAppChannel(ApplicationWebServer server, ApplicationContext application) {
+        this(server, application, true);
+    }
+
+    /** Creates a channel that knows the routes of the application. It uses only sockets unless {@code inMemory} is true. */
+    public LoopbackAppChannel(ApplicationWebServer server, ApplicationContext application, boolean inMemory) {
         this.server = server;
-        this.application =
-                !NativeDetector.inNativeImage() && isPresent("org.apache.catalina.Lifecycle") ? application : null;
+        this.routes = HAS_SPRING_MVC ? new RouteCalls(this::invoke, new ServletRoutes(application)) : null;
+        this.application = inMemory && !NativeDetector.inNativeImage() && isPresent("org.apache.catalina.Lifecycle")
+                ? application
+                : null;
     }
 
     private static boolean isPresent(String name) {
@@ -56,6 +69,11 @@ public final class LoopbackAppChannel implements AppChannel {
             return BlockingInitRequest.send(address, request).switchIfEmpty(call(request));
         }
         return call(request);
+    }
+
+    @Override
+    public Mono<InvokeResponse> invokeRoute(InvokeRequest request) {
+        return routes == null ? invoke(request) : routes.invoke(request);
     }
 
     @Override

@@ -51,6 +51,9 @@ final class InlayRuntimeHints implements RuntimeHintsRegistrar {
                 .registerJdkProxy(
                         TypeReference.of(Connection.class),
                         TypeReference.of("dev.inlay.spring.outbox.TimeLimitedDataSource$Discardable"));
+        if (ClassUtils.isPresent("org.springframework.web.servlet.DispatcherServlet", classes)) {
+            hints.proxies().registerJdkProxy(TypeReference.of("jakarta.servlet.http.HttpServletRequest"));
+        }
         if (ClassUtils.isPresent("io.lettuce.core.RedisURI", classes)) {
             BindableRuntimeHintsRegistrar.forTypes(RedisConnectionProperties.class)
                     .registerHints(hints, classes);

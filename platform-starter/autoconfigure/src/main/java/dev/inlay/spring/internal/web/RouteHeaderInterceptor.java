@@ -8,21 +8,27 @@ import org.springframework.web.servlet.HandlerInterceptor;
 import org.springframework.web.servlet.resource.DefaultServletHttpRequestHandler;
 import org.springframework.web.servlet.resource.ResourceHttpRequestHandler;
 
-/** Sets the {@link RouteHeader} in a Spring MVC application. */
+/** Sets the {@link RouteHeader} in a Spring MVC application, and ends a request with that header that has no route. */
 public final class RouteHeaderInterceptor implements HandlerInterceptor {
 
     @Override
     public boolean preHandle(HttpServletRequest request, HttpServletResponse response, Object handler) {
-        if (request.getHeader(RouteHeader.NAME) != null && isRoute(request, handler)) {
+        // The controller of the error page gets every missing path.
+        if (request.getHeader(RouteHeader.NAME) == null || request.getDispatcherType() == DispatcherType.ERROR) {
+            return true;
+        } else if (isRoute(handler)) {
             response.setHeader(RouteHeader.NAME, RouteHeader.VALUE);
+            return true;
+        } else if (request.getDispatcherType() != DispatcherType.REQUEST) {
+            // A route or a filter has forwarded it to a file.
+            return true;
         }
-        return true;
+        response.setStatus(HttpServletResponse.SC_NOT_FOUND);
+        return false;
     }
 
-    /** The handlers for static resources match every path, and the controller of the error page gets every missing one. */
-    private static boolean isRoute(HttpServletRequest request, Object handler) {
-        return request.getDispatcherType() == DispatcherType.REQUEST
-                && !(handler instanceof ResourceHttpRequestHandler
-                        || handler instanceof DefaultServletHttpRequestHandler);
+    /** The handlers for static resources match every path. */
+    static boolean isRoute(Object handler) {
+        return !(handler instanceof ResourceHttpRequestHandler || handler instanceof DefaultServletHttpRequestHandler);
     }
 }

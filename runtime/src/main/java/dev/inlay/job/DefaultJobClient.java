@@ -7,6 +7,7 @@ import dev.inlay.codec.TypedValue;
 import dev.inlay.error.JobError;
 import dev.inlay.internal.failure.CallerErrors;
 import dev.inlay.job.internal.DeclaredJobs;
+import dev.inlay.job.internal.DormantSchedules;
 import dev.inlay.job.internal.run.DataTypes;
 import dev.inlay.job.internal.run.JobDefinition;
 import dev.inlay.job.internal.run.JobRegistry;
@@ -151,6 +152,7 @@ record DefaultJobClient(RawJobClient jobs, JobScheduler scheduler, JobRegistry h
         return jobs.list()
                 .onErrorMap(error -> CallerErrors.explain(error, "list the jobs"))
                 .filter(job -> !job.key().name().equals(DeclaredJobs.REGISTRY)
+                        && !job.key().name().startsWith(DormantSchedules.PREFIX)
                         && TaskNames.methodOf(job.key().name()) == null)
                 .map(this::scheduled);
     }

@@ -29,11 +29,19 @@ import java.lang.annotation.Target;
 public @interface Durable {
 
     /**
-     * The name of the method, which its tasks, its schedule and its history store. Set it before you rename the method or its class.
+     * The name of the method, which its tasks, its schedule and its history store. With a name, the method and its class can be renamed freely.
      *
      * @return the name, or an empty string for the simple name of the bean's class, a dot and the name of the method
      */
     String value() default "";
+
+    /**
+     * The names that the method had in earlier versions of the application, such as {@code WelcomeMails.send}. The method also runs the tasks
+     * that are stored under these names, and continues their schedules and pauses. Keep a name until no stored task and no instance has it.
+     *
+     * @return the former names, as {@link #value} or its default has given them
+     */
+    String[] formerNames() default {};
 
     /**
      * The maximum number of attempts for one due time, including the first. After the last one, the run is kept as a failed trigger, and a

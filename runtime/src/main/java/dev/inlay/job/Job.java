@@ -19,8 +19,8 @@ import java.lang.annotation.Target;
  * }
  * }</pre>
  *
- * <p>A declared job is created when the application starts, and keeps its progress across restarts while its schedule
- * is unchanged. It is deleted when no instance declares it any more. It has no data. Placeholders such as
+ * <p>A declared job is created when the application starts, and keeps its progress across restarts and changes of
+ * its schedule. It is dormant while no instance declares it. It has no data. Placeholders such as
  * {@code ${report.cron}} and expressions are resolved in the schedule, and the value {@code -} disables it.
  *
  * <p>Without a schedule, the method handles the jobs that {@link JobClient} schedules under its name. The method may
@@ -49,6 +49,14 @@ public @interface Job {
      *     class, a dot and the name of the method
      */
     String value() default "";
+
+    /**
+     * The names or patterns that {@link #value} or its default had in earlier versions of the application. The method also handles the jobs
+     * that are stored under these names, and a declared job continues their progress and their pauses.
+     *
+     * @return the former names or patterns
+     */
+    String[] formerNames() default {};
 
     /**
      * Declares a schedule with a cron expression. {@link JobOptions#cron} describes the syntax. With

@@ -51,9 +51,10 @@ public final class JobBlock implements BuildingBlock<NoSettings> {
                 key -> FailureListener.of(context.telemetry()).triggerFailed(key.target() instanceof JobTarget.Actor));
         RawJobClient raw = new DefaultRawJobClient(scheduler);
         JobRegistry handlers = new JobRegistry(scheduler, context.time());
-        DeclaredJobs declared = new DeclaredJobs(scheduler, context.time());
+        DeclaredJobs declared = new DeclaredJobs(scheduler, handlers::formerNames, context.time());
         DefaultJobClient typed = new DefaultJobClient(raw, scheduler, handlers, context.json());
         Contracts contracts = new Contracts(new ContractDocument(scheduler), context.json(), context.time());
+        contracts.onHistory(handlers::adoptNames);
         BooleanSupplier canDeliver = () -> context.application().get() != null || !handlers.isEmpty();
         return new Instance(
                 scheduler,
@@ -61,7 +62,7 @@ public final class JobBlock implements BuildingBlock<NoSettings> {
                 contracts,
                 context.time(),
                 canDeliver,
-                new JobDelivery(context, handlers),
+                new JobDelivery(context, handlers, declared),
                 List.of(
                         typed,
                         raw,

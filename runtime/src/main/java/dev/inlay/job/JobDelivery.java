@@ -8,8 +8,11 @@ import dev.inlay.block.BlockContext;
 import dev.inlay.error.ErrorMessages;
 import dev.inlay.internal.call.RunAbortedException;
 import dev.inlay.internal.schedule.JobNotFoundException;
+import dev.inlay.internal.schedule.Outcome;
+import dev.inlay.internal.schedule.OutcomeException;
 import dev.inlay.internal.schedule.TriggerLog;
 import dev.inlay.internal.schedule.UndeliveredException;
+import dev.inlay.job.internal.DeclaredJobs;
 import dev.inlay.job.internal.delivery.TriggerClaim;
 import dev.inlay.job.internal.run.ActiveRun;
 import dev.inlay.job.internal.run.DataTypes;
@@ -34,7 +37,7 @@ import reactor.core.publisher.Mono;
  *
  * @param handlers the handlers in this process
  */
-record JobDelivery(BlockContext context, JobRegistry handlers) implements JobHandler {
+record JobDelivery(BlockContext context, JobRegistry handlers, DeclaredJobs declared) implements JobHandler {
 
     private static final Logger LOG = LoggerFactory.getLogger("dapr.runtime.scheduler.cluster");
 
@@ -60,12 +63,21 @@ record JobDelivery(BlockContext context, JobRegistry handlers) implements JobHan
     public Mono<Void> trigger(DueJob job) {
         String name = job.key().name();
         JobRegistry.Handler handler = handlers.handlerOf(name);
-        MethodRunner method = handler == null ? null : handler.method();
-        JobHandler function = handler == null ? null : handler.function();
         if (handler == null && TaskNames.methodOf(name) != null) {
             return Mono.error(UndeliveredException.declined(
                     "the application has no method with @Durable(\"" + TaskNames.methodOf(name) + "\")"));
         }
+        if (handler != null) {
+            return run(job, handler.method(), handler.function());
+        }
+        return declared.isDeclaredElsewhere(job)
+                .onErrorMap(UndeliveredException::new)
+                .flatMap(isDeclared -> isDeclared
+                        ? Mono.error(new OutcomeException(Outcome.DECLARED_ELSEWHERE))
+                        : run(job, null, null));
+    }
+
+    private Mono<Void> run(DueJob job, @Nullable MethodRunner method, @Nullable JobHandler function) {
         return Mono.deferContextual(scheduler -> {
             TriggerAttempt attempt = scheduler.getOrDefault(TriggerAttempt.class, null);
             TriggerClaim claim =
@@ -151,7 +163,8 @@ record JobDelivery(BlockContext context, JobRegistry handlers) implements JobHan
     /** Declines the job if no route has matched. */
     private static Mono<InvokeResponse> invokeRoute(AppChannel application, InvokeRequest request, DueJob job) {
         return application
-                .invoke(request.withHeader(RouteHeader.NAME, RouteHeader.VALUE))
+                .invokeRoute(request.withHeader(RouteHeader.NAME, RouteHeader.VALUE))
+                .switchIfEmpty(RouteHeader.notFound())
                 .flatMap(response -> {
                     if (response.status() != NOT_FOUND || response.headers().contains(RouteHeader.NAME)) {
                         return Mono.just(response);

@@ -2,11 +2,13 @@ package dev.inlay.job;
 
 import dev.inlay.error.JobError;
 import dev.inlay.job.internal.DeclaredJobs;
+import dev.inlay.job.internal.DormantSchedules;
 import dev.inlay.job.internal.control.CancelRequest;
 import dev.inlay.job.internal.control.ControlCall;
 import dev.inlay.job.internal.control.RunQuery;
 import dev.inlay.job.internal.run.JobRegistry;
 import dev.inlay.scheduler.JobSchedulerException;
+import java.util.function.Function;
 import reactor.core.publisher.Flux;
 import reactor.core.publisher.Mono;
 
@@ -14,7 +16,7 @@ import reactor.core.publisher.Mono;
 record JobOperations(JobRegistry registry) {
 
     Mono<Void> pause(String name) {
-        Mono<Boolean> exists = Mono.defer(() -> registry.methodNames().contains(name)
+        Mono<Boolean> exists = Mono.defer(() -> registry.methodNames().contains(registry.currentName(name))
                 ? Mono.just(true)
                 : call(ControlCall.STATUS, ofJob(name)).hasElement());
         return explained(
@@ -22,7 +24,8 @@ record JobOperations(JobRegistry registry) {
                         name,
                         JobError.SCHEDULE,
                         exists.flatMap(found -> found
-                                ? call(ControlCall.PAUSE, name)
+                                ? underEachName(name, each -> call(ControlCall.PAUSE, each))
+                                        .last(false)
                                 : Mono.error(invalid(
                                         "there is no job or job method with this name (expected: the name of a job, or one of "
                                                 + registry.methodNames() + ")"))))
@@ -30,19 +33,31 @@ record JobOperations(JobRegistry registry) {
     }
 
     Mono<Void> resume(String name) {
-        return explained("resume", name, JobError.SCHEDULE, call(ControlCall.RESUME, name))
+        return explained(
+                        "resume",
+                        name,
+                        JobError.SCHEDULE,
+                        underEachName(name, each -> call(ControlCall.RESUME, each))
+                                .last(false))
                 .then();
     }
 
     Flux<String> paused() {
         return explained("read the pauses of", "*", JobError.LIST, call(ControlCall.PAUSED, ""))
-                .flatMapMany(Flux::fromArray);
+                .flatMapMany(Flux::fromArray)
+                .map(registry::currentName)
+                .distinct();
     }
 
     Mono<Boolean> runNow(String name) {
         return isInternal(name)
                 ? Mono.just(false)
-                : explained("run", name, JobError.SCHEDULE, call(ControlCall.RUN_NOW, name));
+                : explained(
+                        "run",
+                        name,
+                        JobError.SCHEDULE,
+                        underEachName(name, each -> call(ControlCall.RUN_NOW, each))
+                                .any(found -> found));
     }
 
     /** The second report stops a run of this instance at once. */
@@ -53,18 +68,27 @@ record JobOperations(JobRegistry registry) {
                         "cancel",
                         name,
                         JobError.DELETE,
-                        afterReport(
-                                        ControlCall.CANCEL,
-                                        new CancelRequest(name, registry.methodNameOf(name), registry.history()))
+                        underEachName(
+                                        name,
+                                        each -> afterReport(
+                                                ControlCall.CANCEL,
+                                                new CancelRequest(
+                                                        each, registry.methodNameOf(each), registry.history())))
+                                .any(found -> found)
                                 .delayUntil(done -> registry.report()));
     }
 
     private static boolean isInternal(String name) {
-        return name.equals(DeclaredJobs.REGISTRY);
+        return name.equals(DeclaredJobs.REGISTRY) || name.startsWith(DormantSchedules.PREFIX);
     }
 
     Mono<JobStatus> status(String name) {
-        return explained("read", name, JobError.GET, afterReport(ControlCall.STATUS, ofJob(name)));
+        return explained(
+                "read",
+                name,
+                JobError.GET,
+                underEachName(name, each -> afterReport(ControlCall.STATUS, ofJob(each)))
+                        .next());
     }
 
     Flux<JobMethodStatus> methods() {
@@ -95,7 +119,13 @@ record JobOperations(JobRegistry registry) {
                 .flatMapMany(Flux::fromArray);
     }
 
-    private RunQuery query(String name, boolean onlyFailed, int limit) {
+    /** A job keeps a former name while instances of the other version run, and they know only that one. */
+    private <T> Flux<T> underEachName(String name, Function<String, Mono<T>> call) {
+        return Flux.defer(() -> Flux.fromIterable(registry.allNamesOf(name))).concatMap(call);
+    }
+
+    private RunQuery query(String given, boolean onlyFailed, int limit) {
+        String name = registry.currentName(given);
         boolean isMethod =
                 name.equals(JobMethodStatus.OTHER) || registry.methodNames().contains(name);
         return new RunQuery(

@@ -221,7 +221,7 @@ class DeclaredJobsTests {
                 name, new Job(new JobKey(JobTarget.APPLICATION, name), schedule, null, null, null, data, null));
     }
 
-    /** Keeps jobs without triggering them. Each change of a job would restart it. */
+    /** Keeps jobs without triggering them. It tells no progress, so each change of a job would restart it. */
     private static final class SharedScheduler implements JobScheduler, JobControl {
 
         final Map<String, Job> jobs = new TreeMap<>();
@@ -233,6 +233,9 @@ class DeclaredJobsTests {
 
         @Override
         public <Q, A> Mono<A> call(ControlCall<Q, A> operation, Q request) {
+            if (!operation.equals(ControlCall.STATUS)) {
+                return Mono.error(new JobSchedulerException(Reason.FAILED, "unknown operation", null));
+            }
             String name = Objects.requireNonNull(((RunQuery) request).job());
             Instant next = neverDue.contains(name) ? TriggerRule.NEVER : Instant.EPOCH;
             return Mono.just(new JobStatus(name, name, JobStatus.State.SCHEDULED, next, 0))

@@ -11,6 +11,7 @@ import java.util.Queue;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -35,6 +36,7 @@ public final class Contracts {
     private final TimeSource time;
     private final Queue<ContractReader> readers = new ConcurrentLinkedQueue<>();
     private final Set<String> lookedUp = ConcurrentHashMap.newKeySet();
+    private volatile Consumer<List<ContractEntry>> historyListener = entries -> {};
     private volatile ContractMembers members = ContractMembers.NONE;
     private volatile Set<String> running = Set.of();
     private volatile @Nullable Parts parts;
@@ -61,7 +63,11 @@ public final class Contracts {
         if (current == null) {
             current = new Parts(
                     new Shapes(json),
-                    new SharedHistory(store, history -> isPublished ? history.with(entries(), running) : history, time),
+                    new SharedHistory(
+                            store,
+                            history -> isPublished ? history.with(entries(), running) : history,
+                            history -> historyListener.accept(history.entries().toList()),
+                            time),
                     new WaitReports(time));
             parts = current;
         }
@@ -77,6 +83,11 @@ public final class Contracts {
                 lookUp(fingerprints);
             }
         });
+    }
+
+    /** @param listener gets all known versions, the oldest first, whenever there is news. It must not block */
+    public void onHistory(Consumer<List<ContractEntry>> listener) {
+        historyListener = listener;
     }
 
     /** Whether work also waits where a correct program might want it to run. Is set before the instance serves. */

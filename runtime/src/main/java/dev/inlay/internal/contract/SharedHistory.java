@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.Consumer;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -33,6 +34,7 @@ final class SharedHistory {
 
     private final ContractStore store;
     private final UnaryOperator<ContractHistory> addOwn;
+    private final Consumer<ContractHistory> listener;
     private final TimeSource time;
     private final Set<Mono<Void>> inProgress = ConcurrentHashMap.newKeySet();
     private final Disposable.Swap retries = Disposables.swap();
@@ -41,7 +43,12 @@ final class SharedHistory {
     private volatile boolean isUnavailable;
 
     /** @param addOwn adds the entries of this instance */
-    SharedHistory(ContractStore store, UnaryOperator<ContractHistory> addOwn, TimeSource time) {
+    SharedHistory(
+            ContractStore store,
+            UnaryOperator<ContractHistory> addOwn,
+            Consumer<ContractHistory> listener,
+            TimeSource time) {
+        this.listener = listener;
         this.store = store;
         this.addOwn = addOwn;
         this.time = time;
@@ -97,6 +104,7 @@ final class SharedHistory {
     private synchronized void accept(ContractHistory history) {
         if (history.revision() > known.revision()) {
             known = history;
+            listener.accept(history);
         }
     }
 

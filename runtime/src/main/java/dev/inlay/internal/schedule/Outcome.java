@@ -18,6 +18,9 @@ public record Outcome(Kind kind, String reason, @Nullable RetryDecision retry) {
 
     public static final Outcome RETURNED = new Outcome(Kind.RETURNED, "");
 
+    /** The usual case for a tier that lacks a scheduled method, and so no reason for a warning. */
+    public static final Outcome DECLARED_ELSEWHERE = declined("another instance has declared its schedule");
+
     private static final int MAX_REASON = 300;
 
     /** What it means for the attempts of the trigger. */

@@ -48,7 +48,9 @@ public final class TriggerLog {
 
     /** Warns once a minute, because an outage or a deployment concerns many triggers. */
     public void undelivered(JobKey key, Outcome outcome) {
-        if (outcome.kind() == Outcome.Kind.RETURNED || !warnings.tryAcquire()) {
+        if (outcome.kind() == Outcome.Kind.RETURNED
+                || outcome.equals(Outcome.DECLARED_ELSEWHERE)
+                || !warnings.tryAcquire()) {
             LOG.debug("{} waits: {}", nameOf(key), outcome.reason());
         } else if (outcome.kind() == Outcome.Kind.DECLINED) {
             LOG.warn(

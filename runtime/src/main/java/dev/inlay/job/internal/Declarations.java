@@ -4,9 +4,13 @@ import dev.inlay.codec.JsonCodec;
 import dev.inlay.internal.format.NewerFormatException;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The schedules that the instances of an application declare, as they are stored. Immutable.
@@ -14,6 +18,8 @@ import java.util.TreeMap;
  * <p>A declaration is a lease, which the instances that have it in their code renew. An instance that starts takes over the names that
  * it declares. Later it takes a name only after the other declaration has expired, so two versions do not replace each other's job
  * in turn, and the version that remains has its schedule in the end.
+ *
+ * <p>A renamed schedule is not declared while one of its former names is, so it has one job during a deployment and a rollback.
  *
  * @param jobs by their names
  */
@@ -31,7 +37,23 @@ public record Declarations(Map<String, Declaration> jobs) {
     private static final int VERSION = 1;
 
     /** The schedule of a job, and when an instance last confirmed it. */
-    public record Declaration(String schedule, Instant renewed) {
+    public record Declaration(String schedule, Instant renewed, List<String> formerNames) {
+
+        public Declaration(String schedule, Instant renewed, @Nullable List<String> formerNames) {
+            this.schedule = schedule;
+            this.renewed = renewed;
+            this.formerNames = formerNames == null ? List.of() : List.copyOf(formerNames);
+        }
+
+        private Map<String, Object> fields() {
+            Map<String, Object> fields = new LinkedHashMap<>();
+            fields.put("schedule", schedule);
+            fields.put("renewed", renewed);
+            if (!formerNames.isEmpty()) {
+                fields.put("formerNames", formerNames);
+            }
+            return fields;
+        }
 
         /** In either direction, so that a clock that was far ahead does not keep a declaration alive. */
         boolean isWithin(Duration time, Instant now) {
@@ -47,7 +69,9 @@ public record Declarations(Map<String, Declaration> jobs) {
     }
 
     byte[] encode() {
-        return JsonCodec.standard().encode(this);
+        Map<String, Object> fields = new TreeMap<>();
+        jobs.forEach((name, declaration) -> fields.put(name, declaration.fields()));
+        return JsonCodec.standard().encode(Map.of("jobs", fields));
     }
 
     /** Those that a running instance may still have in its code. */
@@ -61,17 +85,42 @@ public record Declarations(Map<String, Declaration> jobs) {
      * Adds or renews the declarations of an instance.
      *
      * @param own its schedules by name
-     * @param isStart whether they replace different ones
+     * @param formerNames by the same names
+     * @param takeovers the names whose schedules replace different ones
      */
-    Declarations with(Map<String, String> own, boolean isStart, Instant now) {
+    Declarations with(
+            Map<String, String> own, Map<String, List<String>> formerNames, Set<String> takeovers, Instant now) {
         Map<String, Declaration> next = new TreeMap<>(jobs);
         own.forEach((name, schedule) -> {
+            Declaration mine = new Declaration(schedule, now, formerNames.get(name));
             Declaration other = next.get(name);
-            if (other == null || (other.schedule().equals(schedule) ? !other.isWithin(FRESH, now) : isStart)) {
-                next.put(name, new Declaration(schedule, now));
+            if (mine.formerNames().stream().anyMatch(next::containsKey)) {
+                next.remove(name);
+            } else if (other == null
+                    || (other.schedule().equals(schedule) ? !other.isWithin(FRESH, now) : takeovers.contains(name))) {
+                next.put(name, mine);
+            }
+        });
+        jobs.forEach((name, other) -> {
+            if (!own.containsKey(name) && other.formerNames().stream().anyMatch(next::containsKey)) {
+                next.remove(name);
             }
         });
         return new Declarations(next);
+    }
+
+    /** Puts back the declarations whose jobs cannot be deleted yet. */
+    Declarations keeping(Map<String, Declaration> others) {
+        Map<String, Declaration> next = new TreeMap<>(jobs);
+        next.putAll(others);
+        return new Declarations(next);
+    }
+
+    /** Whether one of these is the same schedule as another declaration, under the same name or across a rename. */
+    boolean continues(String name, Declaration other) {
+        return jobs.containsKey(name)
+                || other.formerNames().stream().anyMatch(jobs::containsKey)
+                || jobs.values().stream().anyMatch(own -> own.formerNames().contains(name));
     }
 
     boolean has(String name, String schedule) {

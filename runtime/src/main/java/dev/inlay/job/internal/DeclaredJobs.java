@@ -1,12 +1,14 @@
 package dev.inlay.job.internal;
 
 import dev.inlay.error.ErrorMessages;
+import dev.inlay.internal.format.NewerFormatException;
 import dev.inlay.internal.schedule.CronDifference;
 import dev.inlay.internal.schedule.TriggerRule;
 import dev.inlay.job.JobOptions;
 import dev.inlay.job.internal.control.ControlCall;
 import dev.inlay.job.internal.control.JobControl;
 import dev.inlay.job.internal.control.RunQuery;
+import dev.inlay.scheduler.DueJob;
 import dev.inlay.scheduler.Job;
 import dev.inlay.scheduler.JobData;
 import dev.inlay.scheduler.JobKey;
@@ -20,11 +22,14 @@ import java.time.Duration;
 import java.time.Instant;
 import java.time.ZoneOffset;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -37,7 +42,7 @@ import reactor.core.publisher.Sinks;
 /**
  * Keeps the jobs whose schedules are in the code equal to that code. The scheduler is all that instances share, so the
  * {@link Declarations} are the data of a job that is never due. It has no compare-and-set: an update that is lost is repeated by the
- * next round. Thread-safe.
+ * next round. A job that is edited, renamed or no longer declared leaves its progress as a {@link DormantSchedule}. Thread-safe.
  */
 public final class DeclaredJobs {
 
@@ -46,22 +51,40 @@ public final class DeclaredJobs {
 
     private static final Logger LOG = LoggerFactory.getLogger(DeclaredJobs.class);
 
-    private static final String NEVER = "2200-01-01T00:00:00Z";
+    static final String NEVER = "2200-01-01T00:00:00Z";
     private static final Duration INTERVAL = Duration.ofSeconds(15);
 
     private final JobScheduler scheduler;
     private final TimeSource time;
+    private final Supplier<Map<String, List<String>>> formerNames;
+    private final DormantSchedules dormant;
+    private final ProgressTransfer progress;
+    private final AtomicBoolean hasRounds = new AtomicBoolean();
+
+    /** The names that this instance has not yet declared since its start. */
+    private final Set<String> takeovers = ConcurrentHashMap.newKeySet();
+
     private final Disposable.Swap rounds = Disposables.swap();
     private final Set<String> refused = ConcurrentHashMap.newKeySet();
     private final Set<String> pendingOnce = ConcurrentHashMap.newKeySet();
     private volatile Map<String, String> own = Map.of();
     private volatile Map<String, JobOptions> options = Map.of();
-    private volatile boolean isStart;
+    private volatile boolean isStarted;
+    private volatile boolean isSweepDue;
+    private volatile Map<String, List<String>> carriedPauses = Map.of();
     private volatile boolean isFailing;
 
     public DeclaredJobs(JobScheduler scheduler, TimeSource time) {
+        this(scheduler, Map::of, time);
+    }
+
+    /** @param formerNames gives those of the methods and of their jobs, by the current names */
+    public DeclaredJobs(JobScheduler scheduler, Supplier<Map<String, List<String>>> formerNames, TimeSource time) {
         this.scheduler = scheduler;
+        this.formerNames = formerNames;
         this.time = time;
+        this.dormant = new DormantSchedules(scheduler, time);
+        this.progress = new ProgressTransfer(scheduler, dormant, time);
     }
 
     /**
@@ -91,7 +114,14 @@ public final class DeclaredJobs {
         });
         options = Map.copyOf(jobs);
         own = schedules;
-        isStart = true;
+        takeovers.addAll(schedules.keySet());
+        isStarted = true;
+        hasRounds.set(true);
+        return startRounds().onErrorComplete(error -> jobs.isEmpty());
+    }
+
+    /** Completes after the first one. */
+    private Mono<Void> startRounds() {
         Sinks.Empty<Void> first = Sinks.empty();
         Mono<Boolean> round = Mono.defer(this::reconcile)
                 .onErrorResume(error -> !hasReason(error, Reason.DISABLED), this::failed)
@@ -100,8 +130,29 @@ public final class DeclaredJobs {
                         again -> again ? Mono.delay(INTERVAL, time.scheduler()).thenReturn(true) : Mono.just(false))
                 .repeat()
                 .takeWhile(again -> again)
-                .subscribe(null, first::tryEmitError));
-        return first.asMono().onErrorComplete(error -> jobs.isEmpty());
+                .subscribe(null, first::tryEmitError, () -> hasRounds.set(false)));
+        return first.asMono();
+    }
+
+    /**
+     * Whether a job for which this instance has no method belongs to a method of another instance. This instance then watches the
+     * declarations, so that the job goes dormant if the other one is gone.
+     */
+    public Mono<Boolean> isDeclaredElsewhere(DueJob job) {
+        if (!isStarted || job.data().isPresent() || !scheduler.isShared()) {
+            return Mono.just(false);
+        }
+        return read().map(stored -> stored.jobs().containsKey(job.key().name()))
+                .onErrorReturn(NewerFormatException.class, false)
+                .doOnNext(isDeclared -> {
+                    if (isDeclared && !rounds.isDisposed() && !hasRounds.getAndSet(true)) {
+                        startRounds().onErrorComplete().subscribe();
+                    }
+                });
+    }
+
+    public DormantSchedules dormant() {
+        return dormant;
     }
 
     /** The jobs stay, for the other instances or the next start. */
@@ -132,26 +183,63 @@ public final class DeclaredJobs {
      * @return whether another round is needed
      */
     private Mono<Boolean> reconcile() {
-        return read().flatMap(stored -> {
-            // A process that keeps the jobs itself is the only instance.
-            boolean isAlone = !scheduler.isShared();
+        Map<String, List<String>> former = formerNames.get();
+        return carryPauses(former).then(read()).flatMap(stored -> {
             Instant now = time.now();
-            Declarations next = (isAlone ? Declarations.NONE : stored.alive(now)).with(own, isStart, now);
+            // A process that keeps the jobs itself is the only instance.
+            Declarations wanted =
+                    (scheduler.isShared() ? stored.alive(now) : Declarations.NONE).with(own, former, takeovers, now);
             return Flux.fromIterable(stored.jobs().entrySet())
-                    .filter(old -> !next.has(old.getKey(), old.getValue().schedule()))
-                    .concatMap(old -> delete(job(old.getKey(), old.getValue().schedule())))
-                    .then(next.equals(stored) ? Mono.empty() : write(next))
-                    .thenMany(Flux.fromIterable(own.entrySet()))
-                    .filter(declared -> next.has(declared.getKey(), declared.getValue()))
-                    .map(Map.Entry::getKey)
-                    .concatWith(Flux.fromIterable(pendingOnce))
-                    .concatMap(this::apply)
-                    .then(Mono.fromSupplier(() -> {
-                        isStart = false;
-                        isFailing = false;
-                        return (!isAlone && !next.jobs().isEmpty()) || !refused.isEmpty();
-                    }));
+                    .filter(old -> !wanted.has(old.getKey(), old.getValue().schedule()))
+                    .concatMap(old -> retire(old.getKey(), old.getValue(), wanted)
+                            .filter(isDone -> !isDone)
+                            .map(waits -> old))
+                    .collectMap(Map.Entry::getKey, Map.Entry::getValue)
+                    .flatMap(running -> update(stored, wanted, new Declarations(running)));
         });
+    }
+
+    /** Before a job is created that may be due at once. */
+    private Mono<Void> carryPauses(Map<String, List<String>> former) {
+        return former.equals(carriedPauses)
+                ? Mono.empty()
+                : FormerPauses.carryOver(scheduler, former).doOnSuccess(done -> carriedPauses = former);
+    }
+
+    /** @param running those that are no longer wanted, but whose jobs wait for the end of a run */
+    private Mono<Boolean> update(Declarations stored, Declarations wanted, Declarations running) {
+        Declarations next = wanted.keeping(running.jobs());
+        Mono<List<DormantSchedule>> known = Mono.defer(dormant::list).cache();
+        List<String> applied = own.entrySet().stream()
+                .filter(declared -> wanted.has(declared.getKey(), declared.getValue()))
+                .map(Map.Entry::getKey)
+                .filter(name -> !running.continues(
+                        name, Objects.requireNonNull(wanted.jobs().get(name))))
+                .toList();
+        boolean isSweep = isSweepDue;
+        return (next.equals(stored) ? Mono.<Void>empty() : write(next))
+                .thenMany(Flux.fromIterable(applied))
+                .concatWith(Flux.fromIterable(pendingOnce))
+                .concatMap(name -> apply(name, known))
+                .then(isSweep ? sweep(applied) : Mono.empty())
+                .then(Mono.fromSupplier(() -> {
+                    // Not in the round of the start, which the application waits for.
+                    isSweepDue = takeovers.removeAll(applied);
+                    isFailing = false;
+                    return (scheduler.isShared() && !next.jobs().isEmpty()) || !refused.isEmpty();
+                }));
+    }
+
+    /** Deletes the records of jobs that exist, as after a crash or after an earlier release has created them. */
+    private Mono<Void> sweep(List<String> existing) {
+        Map<String, List<String>> former = formerNames.get();
+        return Mono.defer(dormant::list)
+                .flatMapIterable(all -> all)
+                .filter(schedule -> existing.stream()
+                        .anyMatch(name ->
+                                !refused.contains(name) && schedule.isOf(name, former.getOrDefault(name, List.of()))))
+                .concatMap(dormant::delete)
+                .then();
     }
 
     private Mono<Void> write(Declarations declarations) {
@@ -162,25 +250,25 @@ public final class DeclaredJobs {
         return scheduler.schedule(new Job(key(REGISTRY), null, NEVER, null, null, data, null), true);
     }
 
-    /** A job that the application has scheduled in another way since is not the declared one. */
-    private Mono<Void> delete(Job declared) {
+    /**
+     * A job that the application has scheduled in another way since is not the declared one.
+     *
+     * @return false if the job has to stay for now
+     */
+    private Mono<Boolean> retire(String name, Declarations.Declaration declaration, Declarations wanted) {
         return scheduler
-                .get(declared.key())
-                .filter(present -> isSame(present, declared))
-                .flatMap(present -> scheduler
-                        .delete(declared.key())
-                        .doOnSuccess(done -> LOG.info(
-                                "Deleted the job '{}', whose schedule is no longer declared: {}",
-                                declared.key().name(),
-                                declared.schedule())));
+                .get(key(name))
+                .filter(present -> isSame(present, job(name, declaration.schedule())))
+                .flatMap(present -> progress.retire(present, declaration, wanted.continues(name, declaration)))
+                .defaultIfEmpty(true);
     }
 
     /** A job that the scheduler refuses does not hold up the others, and is tried again in each round. */
-    private Mono<Void> apply(String name) {
+    private Mono<Void> apply(String name, Mono<List<DormantSchedule>> known) {
         JobOptions declared = Objects.requireNonNull(options.get(name));
         Job job = new Job(
                 key(name), declared.schedule(), declared.dueTime(), null, null, JobData.NONE, declared.failurePolicy());
-        return (job.schedule() == null ? scheduler.schedule(job, false) : createOrReplace(job))
+        return (job.schedule() == null ? scheduler.schedule(job, false) : createOrReplace(job, known))
                 // Another instance was faster.
                 .onErrorComplete(error -> hasReason(error, Reason.EXISTS))
                 .doOnSuccess(done -> {
@@ -203,18 +291,24 @@ public final class DeclaredJobs {
     }
 
     /** A job that is the same is left alone, so it keeps its progress. */
-    private Mono<Void> createOrReplace(Job declared) {
+    private Mono<Void> createOrReplace(Job declared, Mono<List<DormantSchedule>> known) {
+        List<String> former = formerNames.get().getOrDefault(declared.key().name(), List.of());
         return scheduler
                 .get(declared.key())
-                .map(present -> isSame(present, declared) ? repair(present) : create(declared, true))
-                .defaultIfEmpty(Mono.defer(() -> create(declared, false)))
+                .map(present -> isSame(present, declared) ? repair(present) : replace(present, declared))
+                .defaultIfEmpty(Mono.defer(() -> progress.resume(declared, former, known, job -> create(job, false))))
                 .flatMap(change -> change);
+    }
+
+    private Mono<Void> replace(Job present, Job declared) {
+        return (isLikeDeclared(present) ? progress.succeeding(declared, present) : Mono.just(declared))
+                .flatMap(job -> create(job, true));
     }
 
     private Mono<Void> create(Job job, boolean overwrite) {
         return schedule(job, overwrite).onErrorResume(DeclaredJobs::isRefusal, error -> {
             String plain = inSyntaxOfDapr(job.schedule());
-            return plain == null ? Mono.error(error) : schedule(withSchedule(job, plain), overwrite);
+            return plain == null ? Mono.error(error) : schedule(withSchedule(job, plain, job.dueTime()), overwrite);
         });
     }
 
@@ -227,7 +321,7 @@ public final class DeclaredJobs {
         String name = present.key().name();
         return control.call(ControlCall.STATUS, new RunQuery(name, name, false, 1, Duration.ZERO))
                 .filter(status -> !status.nextTime().isBefore(TriggerRule.NEVER))
-                .flatMap(status -> schedule(withSchedule(present, present.schedule()), true));
+                .flatMap(status -> schedule(withSchedule(present, present.schedule(), null), true));
     }
 
     /** Null unless it is a cron expression of Spring that has the same days there. */
@@ -245,9 +339,8 @@ public final class DeclaredJobs {
         return job.schedule() != null && ScheduleSyntax.isExtended(job.schedule());
     }
 
-    /** Without a due time. */
-    private static Job withSchedule(Job job, @Nullable String schedule) {
-        return new Job(job.key(), schedule, null, null, null, job.data(), job.failurePolicy());
+    private static Job withSchedule(Job job, @Nullable String schedule, @Nullable String dueTime) {
+        return new Job(job.key(), schedule, dueTime, null, null, job.data(), job.failurePolicy());
     }
 
     private Mono<Void> schedule(Job job, boolean overwrite) {
@@ -261,14 +354,20 @@ public final class DeclaredJobs {
     private static boolean isSame(Job present, Job declared) {
         String schedule = present.schedule();
         return schedule != null
-                && present.ttl() == null
-                && present.repeats() == null
-                && !present.data().isPresent()
+                && isLikeDeclared(present)
                 && (schedule.equals(declared.schedule()) || schedule.equals(inSyntaxOfDapr(declared.schedule())));
     }
 
+    private static boolean isLikeDeclared(Job job) {
+        return job.schedule() != null
+                && !job.schedule().isEmpty()
+                && job.ttl() == null
+                && job.repeats() == null
+                && !job.data().isPresent();
+    }
+
     /** Not every scheduler distinguishes an invalid job from another failure. */
-    private static boolean isRefusal(Throwable error) {
+    static boolean isRefusal(Throwable error) {
         return hasReason(error, Reason.INVALID) || hasReason(error, Reason.FAILED);
     }
 
@@ -280,7 +379,7 @@ public final class DeclaredJobs {
         return new Job(key(name), schedule, null, null, null, JobData.NONE, null);
     }
 
-    private static JobKey key(String name) {
+    static JobKey key(String name) {
         return new JobKey(JobTarget.APPLICATION, name);
     }
 

@@ -5,6 +5,7 @@ import dev.inlay.job.Job;
 import dev.inlay.spring.method.BeanMethod;
 import dev.inlay.spring.method.InvalidMethodException;
 import java.lang.annotation.Annotation;
+import java.util.List;
 import java.util.Set;
 import org.springframework.core.annotation.AnnotatedElementUtils;
 import org.springframework.scheduling.annotation.Scheduled;
@@ -21,6 +22,11 @@ record AnnotatedJob(BeanMethod method, Annotation annotation) {
     /** As written; empty for the default. */
     String givenName() {
         return annotation instanceof Job job ? job.value() : ((Durable) annotation).value();
+    }
+
+    /** As written. */
+    List<String> givenFormerNames() {
+        return List.of(annotation instanceof Job job ? job.formerNames() : ((Durable) annotation).formerNames());
     }
 
     /** Whether it only receives the jobs that the application schedules under its name. */

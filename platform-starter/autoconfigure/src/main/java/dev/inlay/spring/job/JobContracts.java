@@ -35,6 +35,6 @@ record JobContracts(Contracts contracts, JsonCodec json, Supplier<JsonCodec> che
     }
 
     private static Declaration of(WorkKind kind, JobDefinition definition) {
-        return Declaration.of(kind, definition.name());
+        return Declaration.of(kind, definition.name()).withFormerNames(definition.formerNames());
     }
 }

@@ -17,6 +17,7 @@ import dev.inlay.spring.InlayProperties;
 import dev.inlay.spring.JobProperties;
 import dev.inlay.spring.internal.call.BeanInvoker;
 import dev.inlay.spring.internal.job.DurableScheduling;
+import dev.inlay.spring.method.InvalidMethodException;
 import dev.inlay.time.TimeSource;
 import dev.inlay.workflow.internal.LazyWorkflows;
 import dev.inlay.workflow.internal.typed.Values;
@@ -27,12 +28,15 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
+import java.util.TreeSet;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.springframework.beans.BeansException;
 import org.springframework.beans.factory.ListableBeanFactory;
+import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 import org.springframework.core.annotation.AnnotatedElementUtils;
 import org.springframework.util.StringValueResolver;
 import org.springframework.util.function.SingletonSupplier;
@@ -52,10 +56,12 @@ final class JobRegistration {
     private final TimeSource time;
     private final @Nullable Boolean springCron;
     private final MethodSelection selection;
+    private final boolean isStrict;
     private final JsonCodec json;
     private final Supplier<JsonCodec> checkedJson;
     private final JobContracts contracts;
     private final Map<String, AnnotatedJob> owners = new HashMap<>();
+    private final Map<String, AnnotatedJob> formerOwners = new HashMap<>();
     private final List<ProxyRecorder.Target> targets = new ArrayList<>();
     private final Map<String, JobOptions> schedules = new HashMap<>();
 
@@ -70,6 +76,8 @@ final class JobRegistration {
         this.time = context.time();
         this.springCron = settings.springCron();
         this.selection = new MethodSelection(settings.include(), settings.exclude());
+        this.isStrict = Boolean.TRUE.equals(
+                beans.getBean(InlayProperties.class).contract().strict());
         this.json = codec;
         this.checkedJson = SingletonSupplier.of(() -> Values.strict(codec));
         this.contracts = new JobContracts(runtime.client(Contracts.class), codec, checkedJson);
@@ -80,10 +88,15 @@ final class JobRegistration {
      * @return the schedules that the methods declare
      */
     Map<String, JobOptions> register(List<AnnotatedJob> methods, StringValueResolver texts) {
+        InjectedBean injected = new InjectedBean((ConfigurableListableBeanFactory) beans);
+        MethodNames names = new MethodNames(methods, texts, injected, isStrict);
+        Set<String> configurable = new TreeSet<>();
         for (AnnotatedJob method : methods) {
             try {
-                String name = MethodNames.of(method, methods, texts);
-                reserve(name, method);
+                MethodName name = names.of(method);
+                reserve(name.current(), method);
+                reserveFormer(name, method);
+                name.configurable().forEach(each -> configurable.add(MethodNames.storable(each)));
                 JobDefinition definition =
                         method.annotation() instanceof Job job ? ofJob(name, method, job) : ofDurable(name, method);
                 registry.add(definition, contracts.declare(method, definition));
@@ -92,7 +105,7 @@ final class JobRegistration {
             }
         }
         if (!targets.isEmpty()) {
-            ProxyRecorder recorder = new ProxyRecorder(targets);
+            ProxyRecorder recorder = new ProxyRecorder(targets, new TargetChoice(injected, isStrict));
             targets.stream()
                     .filter(target -> target.definition().jobs().isEmpty())
                     .forEach(target -> recorder.prepare(target.job().beanClass()));
@@ -100,13 +113,15 @@ final class JobRegistration {
         }
         beans.getBeanProvider(MeterRegistry.class)
                 .ifUnique(meters -> JobMeters.bind(registry, new MethodStatuses(client, time), meters));
-        selection.warnOfUnused(registry.methodNames());
+        selection.warnOfUnused(configurable);
         return schedules;
     }
 
     private void reserve(String name, AnnotatedJob method) {
         AnnotatedJob other = owners.put(name, method);
-        if (other == null) {
+        if (formerOwners.containsKey(name)) {
+            throw formerNameInUse(name, formerOwners.get(name), method);
+        } else if (other == null) {
             return;
         }
         throw method.invalid(
@@ -117,7 +132,31 @@ final class JobRegistration {
                                 + " has (cure: give one of them another name, as in @Durable(\"send-reminder\"))");
     }
 
-    private JobDefinition ofJob(String name, AnnotatedJob method, Job job) {
+    private void reserveFormer(MethodName name, AnnotatedJob method) {
+        for (String former : name.given()) {
+            MethodNames.check(former);
+            if (former.endsWith("*") && !method.isHandler()) {
+                throw method.invalid("has the former name '" + former + "' (expected: no * at the end)");
+            }
+            AnnotatedJob other = owners.getOrDefault(former, formerOwners.put(former, method));
+            if (other != null && !other.equals(method)) {
+                throw formerNameInUse(former, method, other);
+            }
+        }
+    }
+
+    private static InvalidMethodException formerNameInUse(String name, AnnotatedJob renamed, AnnotatedJob other) {
+        return renamed.invalid("has the former name '" + name + "', which "
+                + other.method().signature() + " also has (expected: one method for the stored work of each name)");
+    }
+
+    private boolean isSelected(MethodName name) {
+        return selection.has(
+                name.configurable().stream().map(MethodNames::storable).toList());
+    }
+
+    private JobDefinition ofJob(MethodName names, AnnotatedJob method, Job job) {
+        String name = names.current();
         if (AnnotatedElementUtils.hasAnnotation(method.method().method(), Durable.class)) {
             throw method.invalid("also has @Durable (expected: only one of them)");
         }
@@ -147,17 +186,19 @@ final class JobRegistration {
                 stored,
                 List.of(name),
                 false,
-                selection.has(stored) ? Duration.ZERO : null,
+                isSelected(names) ? Duration.ZERO : null,
                 policy,
                 method.method().invoker(BeanInvoker.class),
-                (due, data) -> handler.arguments(due, data, json));
+                (due, data) -> handler.arguments(due, data, json),
+                names.former());
     }
 
     private void declare(String name, JobOptions options, JobPolicy policy) {
         schedules.put(name, policy.attempts() == 0 ? options : options.withFailurePolicy(policy.fallback()));
     }
 
-    private JobDefinition ofDurable(String name, AnnotatedJob method) {
+    private JobDefinition ofDurable(MethodName names, AnnotatedJob method) {
+        String name = names.current();
         MethodNames.check(name);
         if (name.length() > MAX_DURABLE_NAME || name.endsWith("*")) {
             throw method.invalid("has the name '" + name + "' (expected: at most " + MAX_DURABLE_NAME
@@ -171,7 +212,7 @@ final class JobRegistration {
                 DeclaredPolicy.of(method.annotation(), isScheduled ? 1 : JobPolicy.DEFAULT_ATTEMPTS, expressions);
         TaskArguments arguments = TaskArguments.of(method, checkedJson.get());
         ScheduledMethod scheduled = isScheduled
-                ? ScheduledMethod.of(name, method, beans, expressions, client, time, selection.has(name))
+                ? ScheduledMethod.of(name, method, beans, expressions, client, time, isSelected(names))
                 : ScheduledMethod.NONE;
         scheduled.jobs().stream().skip(1).forEach(job -> reserve(job, method));
         scheduled.schedules().forEach((job, options) -> declare(job, options, policy));
@@ -181,10 +222,11 @@ final class JobRegistration {
                 name,
                 scheduled.jobs(),
                 true,
-                selection.has(name) ? scheduled.runsAfter() : null,
+                isSelected(names) ? scheduled.runsAfter() : null,
                 policy,
                 spring == null ? invoker : new ScheduledInvoker(invoker, method, spring.registrar()),
-                (due, data) -> arguments.read(data));
+                (due, data) -> arguments.read(data),
+                names.former());
         targets.add(new ProxyRecorder.Target(method, definition, arguments));
         return definition;
     }

@@ -1,39 +1,152 @@
 package dev.inlay.spring.job;
 
+import dev.inlay.error.ErrorMessages;
+import dev.inlay.internal.kotlin.KotlinMethods;
 import dev.inlay.job.Job;
 import dev.inlay.scheduler.JobKey;
 import dev.inlay.scheduler.JobNames;
 import dev.inlay.scheduler.JobTarget;
 import java.lang.reflect.Method;
-import java.util.Collections;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.springframework.beans.BeansException;
+import org.springframework.util.ClassUtils;
+import org.springframework.util.StringUtils;
 import org.springframework.util.StringValueResolver;
 
-/** The names of job methods. They are stored, so they do not depend on the order of the beans. */
+/**
+ * The names of job methods. They are stored, so they do not depend on the order of the beans. The <em>released</em> name of a method still
+ * changes when another bean inherits that method, or when Kotlin mangles it in another way. The <em>stable</em> name does not. An instance
+ * stores its work under one of the two, and handles both.
+ */
 final class MethodNames {
 
     private static final int MAX_READABLE = 100;
 
-    private MethodNames() {}
+    private final Map<Method, List<AnnotatedJob>> byMethod;
+    private final StringValueResolver texts;
+    private final InjectedBean injected;
+    private final boolean isStrict;
 
-    /** @param all the job methods of the application, in which other beans may have the same method */
-    static String of(AnnotatedJob job, List<AnnotatedJob> all, StringValueResolver texts) {
-        Method method = job.method().method();
-        String bean = job.method().beanName();
-        List<String> classes = all.stream()
-                .filter(other -> other.method().method().equals(method))
-                .map(other -> other.beanClass().getSimpleName())
+    /** How many methods have each released or stable name. */
+    private final Map<String, Integer> uses = new HashMap<>();
+
+    /** @param all the job methods of the application, in which several beans may have the same method */
+    MethodNames(List<AnnotatedJob> all, StringValueResolver texts, InjectedBean injected, boolean isStrict) {
+        this.byMethod =
+                all.stream().collect(Collectors.groupingBy(job -> job.method().method()));
+        this.texts = texts;
+        this.injected = injected;
+        this.isStrict = isStrict;
+        for (AnnotatedJob job : all) {
+            try {
+                Stream.of(released(job), stable(job)).distinct().forEach(name -> uses.merge(name, 1, Integer::sum));
+            } catch (IllegalArgumentException | BeansException e) {
+                throw job.invalid("cannot be scheduled: " + ErrorMessages.of(e));
+            }
+        }
+    }
+
+    MethodName of(AnnotatedJob job) {
+        String released = released(job);
+        String stable = stable(job);
+        List<String> given = job.givenFormerNames().stream()
+                .map(this::resolve)
+                .flatMap(former -> formerNamesOf(job, former))
                 .toList();
+        return new MethodName(isStrict ? stable : released, given, ifUnique(released), ifUnique(stable));
+    }
+
+    private String ifUnique(String name) {
+        return uses.getOrDefault(name, 0) == 1 ? name : "";
+    }
+
+    private String released(AnnotatedJob job) {
+        Method method = job.method().method();
+        boolean isShared = sharing(job).size() > 1;
         if (!job.givenName().isEmpty()) {
-            String name = String.valueOf(texts.resolveStringValue(job.givenName()));
-            return classes.size() == 1 || job.isHandler() ? name : name + "." + bean;
+            return isShared && !job.isHandler() ? withBean(resolve(job.givenName()), job) : resolve(job.givenName());
         } else if (job.isHandler()) {
             throw job.invalid("has no name (expected: the name of its job, or a schedule in cron or every)");
-        } else if (job.annotation() instanceof Job && classes.size() == 1) {
+        } else if (job.annotation() instanceof Job && !isShared) {
             return method.getDeclaringClass().getSimpleName() + "." + method.getName();
         }
-        String owner = job.beanClass().getSimpleName();
-        return (owner.isEmpty() || Collections.frequency(classes, owner) > 1 ? bean : owner) + "." + method.getName();
+        return (simpleName(job).isEmpty() || namesakes(job).size() > 1 ? bean(job) : simpleName(job)) + "."
+                + method.getName();
+    }
+
+    private String stable(AnnotatedJob job) {
+        if (!job.givenName().isEmpty()) {
+            return hasBeanInName(job) ? withBean(resolve(job.givenName()), job) : resolve(job.givenName());
+        }
+        return (simpleName(job).isEmpty() || !standsForItsClass(job) ? bean(job) : simpleName(job)) + "."
+                + KotlinMethods.name(job.method().method());
+    }
+
+    /** The name in the annotation belongs to the bean whose own class declares the method. */
+    private boolean hasBeanInName(AnnotatedJob job) {
+        return !job.isHandler()
+                && (job.method().method().getDeclaringClass() != job.beanClass() || !standsForItsClass(job));
+    }
+
+    /** Of several beans of a class, that is the one which is named after the class, or else the one that Spring injects. */
+    private boolean standsForItsClass(AnnotatedJob job) {
+        List<String> beans = namesakes(job).stream().map(MethodNames::bean).toList();
+        if (beans.size() == 1) {
+            return true;
+        }
+        String byClass = StringUtils.uncapitalizeAsProperty(ClassUtils.getShortName(job.beanClass()));
+        return bean(job).equals(beans.contains(byClass) ? byClass : injected.among(beans));
+    }
+
+    /** An annotation that several beans share has the former names of all of them. */
+    private Stream<String> formerNamesOf(AnnotatedJob job, String former) {
+        List<AnnotatedJob> sharing = sharing(job);
+        if (isNamedAfter(former, job)) {
+            return Stream.of(former);
+        } else if (sharing.size() == 1) {
+            return hasBeanInName(job) ? Stream.of(former, withBean(former, job)) : Stream.of(former);
+        } else if (sharing.stream().anyMatch(other -> isNamedAfter(former, other))) {
+            return Stream.empty();
+        }
+        return hasBeanInName(job) ? Stream.of(withBean(former, job)) : Stream.of(former, withBean(former, job));
+    }
+
+    private boolean isNamedAfter(String name, AnnotatedJob job) {
+        return name.endsWith("." + bean(job))
+                || name.startsWith(bean(job) + ".")
+                || (name.startsWith(simpleName(job) + ".") && standsForItsClass(job));
+    }
+
+    /** The beans with the method of this one, including itself. */
+    private List<AnnotatedJob> sharing(AnnotatedJob job) {
+        return byMethod.getOrDefault(job.method().method(), List.of(job));
+    }
+
+    /** Those of them whose classes have the same simple name. */
+    private List<AnnotatedJob> namesakes(AnnotatedJob job) {
+        return sharing(job).stream()
+                .filter(other -> simpleName(other).equals(simpleName(job)))
+                .toList();
+    }
+
+    private String resolve(String text) {
+        return String.valueOf(texts.resolveStringValue(text));
+    }
+
+    private static String withBean(String name, AnnotatedJob job) {
+        return name + "." + bean(job);
+    }
+
+    private static String bean(AnnotatedJob job) {
+        return job.method().beanName();
+    }
+
+    private static String simpleName(AnnotatedJob job) {
+        return job.beanClass().getSimpleName();
     }
 
     /** @throws IllegalArgumentException if no job can have this name */

@@ -11,9 +11,10 @@ record MethodSelection(List<String> include, List<String> exclude) {
     private static final Logger LOG = LoggerFactory.getLogger(MethodSelection.class);
     private static final String ANY = "*";
 
-    boolean has(String method) {
-        return include.stream().anyMatch(entry -> matches(entry, method))
-                && exclude.stream().noneMatch(entry -> matches(entry, method));
+    /** @param names those of one method, so that the properties still apply after it was renamed */
+    boolean has(List<String> names) {
+        return names.stream().anyMatch(name -> include.stream().anyMatch(entry -> matches(entry, name)))
+                && names.stream().noneMatch(name -> exclude.stream().anyMatch(entry -> matches(entry, name)));
     }
 
     void warnOfUnused(Set<String> methods) {

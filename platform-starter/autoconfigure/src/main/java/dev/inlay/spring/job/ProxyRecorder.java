@@ -15,7 +15,6 @@ import java.util.concurrent.ConcurrentHashMap;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.LoggerFactory;
 import org.springframework.aop.framework.AopConfigException;
-import org.springframework.aop.support.AopUtils;
 import reactor.core.publisher.Mono;
 
 /** Records the call of a task on a proxy without a target. Thread-safe. */
@@ -28,10 +27,12 @@ final class ProxyRecorder implements TaskRecorder {
     private static final ThreadLocal<@Nullable List<Recorded>> CALLS = new ThreadLocal<>();
 
     private final List<Target> targets;
+    private final TargetChoice choice;
     private final Map<Class<?>, Object> proxies = new ConcurrentHashMap<>();
     private final Set<List<Class<?>>> checked = ConcurrentHashMap.newKeySet();
 
-    ProxyRecorder(List<Target> targets) {
+    ProxyRecorder(List<Target> targets, TargetChoice choice) {
+        this.choice = choice;
         this.targets = List.copyOf(targets);
     }
 
@@ -100,33 +101,9 @@ final class ProxyRecorder implements TaskRecorder {
                 throw new IllegalStateException(
                         "the proxy of a task was called outside of the function that has got it");
             }
-            Target target = found.computeIfAbsent(method, called -> select(type, called, candidates));
+            Target target = found.computeIfAbsent(method, called -> choice.select(type, called, candidates));
             calls.add(new Recorded(target.definition(), target.arguments().write(arguments)));
             return method.getReturnType() == Mono.class ? Mono.empty() : TaskArguments.zeroOf(method.getReturnType());
         });
-    }
-
-    private static Target select(Class<?> type, Method called, List<Target> candidates) {
-        List<Target> matches = candidates.stream()
-                .filter(target -> AopUtils.getMostSpecificMethod(
-                                called, target.job().beanClass())
-                        .equals(target.job().method().method()))
-                .toList();
-        // Otherwise a bean could not be named as soon as a subclass is a bean, too.
-        List<Target> exact = matches.stream()
-                .filter(target -> target.job().beanClass() == type)
-                .toList();
-        String name = type.getSimpleName() + "." + called.getName();
-        if (matches.isEmpty()) {
-            throw new IllegalArgumentException(
-                    "the method " + name + " cannot be enqueued (cure: annotate it with @Durable)");
-        } else if (matches.size() > 1 && exact.size() != 1) {
-            throw new IllegalArgumentException("the beans "
-                    + matches.stream()
-                            .map(target -> target.job().method().beanName())
-                            .toList() + " all have the method " + name
-                    + " (cure: name a class or an interface that only one of them has)");
-        }
-        return (exact.isEmpty() ? matches : exact).get(0);
     }
 }

@@ -47,6 +47,8 @@ public record ControlCall<Q, A>(
             "ReadContract", String.class, String.class, (store, none) -> ContractDocument.read(store));
     public static final ControlCall<ContractDocument.Replacement, Boolean> REPLACE_CONTRACT = new ControlCall<>(
             "ReplaceContract", ContractDocument.Replacement.class, Boolean.class, ContractDocument::replace);
+    public static final ControlCall<String, JobPosition> POSITION =
+            new ControlCall<>("Position", String.class, JobPosition.class, JobPosition::read);
 
     public static final List<ControlCall<?, ?>> ALL = List.of(
             PAUSE,
@@ -65,7 +67,8 @@ public record ControlCall<Q, A>(
             SUMMARY,
             SEARCH,
             READ_CONTRACT,
-            REPLACE_CONTRACT);
+            REPLACE_CONTRACT,
+            POSITION);
 
     public Mono<A> execute(ApplicationStore store, Q request) {
         return Mono.defer(() -> operation.apply(store, request));

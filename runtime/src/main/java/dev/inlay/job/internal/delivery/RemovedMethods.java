@@ -108,7 +108,7 @@ final class RemovedMethods {
         if (warnings.tryAcquire()) {
             String method = JobKeys.methodOf(target);
             LoopThread.LOG.warn(
-                    "Background tasks of {} wait for an instance that has the method '{}' (cure: if it was renamed, annotate it with @Durable(\"{}\"); if it was removed, call JobClient.deleteAll(\"{}{}:\"))",
+                    "Background tasks of {} wait for an instance that has the method '{}' (cure: if it was renamed, add @Durable(formerNames = \"{}\"); if it was removed, call JobClient.deleteAll(\"{}{}:\"))",
                     JobKeys.nameOf(JobKeys.appOf(target)),
                     method,
                     method,

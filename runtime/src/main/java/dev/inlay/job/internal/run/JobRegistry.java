@@ -1,6 +1,7 @@
 package dev.inlay.job.internal.run;
 
 import dev.inlay.internal.call.StoredContext;
+import dev.inlay.internal.contract.ContractEntry;
 import dev.inlay.internal.contract.ContractReader;
 import dev.inlay.job.JobMethodStatus;
 import dev.inlay.job.JobRun;
@@ -49,6 +50,7 @@ public final class JobRegistry {
     private final TimeSource time;
     private final NameTable<Handler> handlers = new NameTable<>();
     private final Map<String, MethodRunner> methods = new ConcurrentHashMap<>();
+    private final FormerNames formerNames = new FormerNames();
     private final List<Consumer<JobRun>> listeners = new CopyOnWriteArrayList<>();
     private final Disposable.Swap nextOffer = Disposables.swap();
     private volatile @Nullable TaskRecorder recorder;
@@ -74,6 +76,43 @@ public final class JobRegistry {
         MethodRunner runner = new MethodRunner(method, reader, this, time);
         methods.put(method.name(), runner);
         method.jobs().forEach(pattern -> handlers.putForPattern(pattern, new Handler(runner, null)));
+        method.formerNames().forEach(former -> addFormerName(runner, former));
+    }
+
+    private void addFormerName(MethodRunner runner, String former) {
+        formerNames
+                .add(runner.definition(), former)
+                .forEach(pattern -> handlers.putForPattern(pattern, new Handler(runner, null)));
+    }
+
+    /** Also runs the work that other versions of the application store for the same methods under other names. */
+    public synchronized void adoptNames(List<ContractEntry> history) {
+        Map<String, String> others = OtherVersions.names(
+                methods.values().stream().map(MethodRunner::definition).toList(), history);
+        others.keySet()
+                .removeIf(name ->
+                        methods.containsKey(name) || !formerNames.current(name).equals(name));
+        others.forEach((name, method) -> addFormerName(Objects.requireNonNull(methods.get(method)), name));
+        if (!others.isEmpty() && firstStart != null && !isStopped) {
+            offer();
+        }
+    }
+
+    /** Those of the methods and of their jobs, by the current names. */
+    public Map<String, List<String>> formerNames() {
+        return formerNames.byCurrentName();
+    }
+
+    /** The name that a method or a job has in this code, which is the argument unless that is a former name. */
+    public String currentName(String name) {
+        return formerNames.current(name);
+    }
+
+    /** The current name of a method or a job, and then its former names. */
+    public List<String> allNamesOf(String name) {
+        String current = currentName(name);
+        return Stream.concat(Stream.of(current), formerNames().getOrDefault(current, List.of()).stream())
+                .toList();
     }
 
     public void put(String name, JobHandler function) {
@@ -111,7 +150,7 @@ public final class JobRegistry {
         if (ofTask == null) {
             return handlers.get(job);
         }
-        MethodRunner method = methods.get(ofTask);
+        MethodRunner method = methods.get(formerNames.currentOfMethod(ofTask));
         return method != null && method.definition().isDurable() ? new Handler(method, null) : null;
     }
 
@@ -249,6 +288,7 @@ public final class JobRegistry {
         if (receiver != null) {
             receiver.offer(methods.values().stream()
                     .map(method -> method.offer(uptime, competes))
+                    .flatMap(formerNames::offersFor)
                     .toList());
         }
         methods.values().stream()
@@ -298,6 +338,7 @@ public final class JobRegistry {
         return runner == null
                 ? List.of()
                 : runner.definition().jobs().stream()
+                        .flatMap(name -> allNamesOf(name).stream())
                         .filter(name -> !name.endsWith("*"))
                         .toList();
     }

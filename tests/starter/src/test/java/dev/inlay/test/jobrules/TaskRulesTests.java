@@ -148,6 +148,6 @@ class TaskRulesTests {
         jobs.schedule("inlay.task:Workshop.renamed:1", JobOptions.after(Duration.ZERO), List.of());
         time.advance(Duration.ofHours(2));
 
-        assertThat(log).contains("annotate it with @Durable(\"Workshop.renamed\")");
+        assertThat(log).contains("add @Durable(formerNames = \"Workshop.renamed\")");
     }
 }

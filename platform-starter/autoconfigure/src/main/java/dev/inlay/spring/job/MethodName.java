@@ -1,0 +1,30 @@
+package dev.inlay.spring.job;
+
+import java.util.List;
+import java.util.stream.Stream;
+
+/**
+ * The names of one job method.
+ *
+ * @param current that under which this instance stores its work
+ * @param given the former names in its annotation
+ * @param released that which it has without {@code inlay.contract.strict}; empty if another method has it too
+ * @param stable that which it has with that property; the same
+ */
+record MethodName(String current, List<String> given, String released, String stable) {
+
+    /** The other names under which its work may be stored. */
+    List<String> former() {
+        return Stream.concat(given.stream(), Stream.of(released, stable))
+                .filter(name -> !name.isEmpty() && !name.equals(current))
+                .distinct()
+                .toList();
+    }
+
+    /** The names by which the application's properties may refer to it. */
+    List<String> configurable() {
+        return Stream.concat(Stream.of(current, released), given.stream())
+                .filter(name -> !name.isEmpty())
+                .toList();
+    }
+}

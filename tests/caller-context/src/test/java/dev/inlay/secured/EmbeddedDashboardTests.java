@@ -46,7 +46,7 @@ class EmbeddedDashboardTests {
     private static final String FAILED = "/jobs?view=failed";
     private static final String REASON = "the mailbox is full";
     private static final String ENABLED = "--inlay.dashboard.enabled=true";
-    private static final String WITHOUT_SECURITY = "--spring.autoconfigure.exclude="
+    static final String WITHOUT_SECURITY = "--spring.autoconfigure.exclude="
             + String.join(
                     ",",
                     // Each generation of Spring Boot ignores the names of the other.

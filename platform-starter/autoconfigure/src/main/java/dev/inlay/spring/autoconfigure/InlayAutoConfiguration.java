@@ -20,6 +20,7 @@ import dev.inlay.spring.internal.contract.ContractLifecycle;
 import dev.inlay.spring.internal.json.ApplicationCodec;
 import dev.inlay.spring.internal.report.DiscardedCallCheck;
 import dev.inlay.spring.internal.report.StartupSummary;
+import dev.inlay.spring.internal.report.StrandedWorkLog;
 import dev.inlay.spring.lifecycle.ActorsLifecycle;
 import dev.inlay.spring.lifecycle.ComponentsLifecycle;
 import dev.inlay.spring.lifecycle.RuntimeStarter;
@@ -258,5 +259,11 @@ public class InlayAutoConfiguration {
     @Bean
     StartupSummary inlayStartupSummary(ApplicationContext context) {
         return new StartupSummary(context);
+    }
+
+    @Bean
+    @ConditionalOnProperty(name = "inlay.isolated", havingValue = "false", matchIfMissing = true)
+    StrandedWorkLog inlayStrandedWorkLog(ApplicationContext context) {
+        return new StrandedWorkLog(context);
     }
 }

@@ -6,12 +6,14 @@ import dev.inlay.error.ErrorMessages;
 import dev.inlay.job.internal.control.ApplicationStore;
 import dev.inlay.job.internal.control.ControlCall;
 import dev.inlay.job.internal.control.JobControl;
+import dev.inlay.job.internal.control.JobInventory;
 import dev.inlay.job.internal.delivery.MethodOffer;
 import dev.inlay.job.internal.delivery.TriggerLoop;
 import dev.inlay.job.internal.store.JobStore;
 import dev.inlay.job.internal.store.QueueNames;
 import dev.inlay.job.internal.store.StoreException;
 import dev.inlay.job.internal.trigger.JobKeys;
+import dev.inlay.job.internal.trigger.Trigger;
 import dev.inlay.protocol.internal.scheduler.ScheduleJobRequest;
 import dev.inlay.scheduler.FailedTriggers;
 import dev.inlay.scheduler.Job;
@@ -41,7 +43,7 @@ import reactor.core.publisher.Mono;
  * A {@link JobScheduler} that triggers the jobs of a {@link JobStore} in this process. Its {@link EmbeddedTriggers} start when it
  * schedules a job or finds one, so an application without jobs does not pay for them. Thread-safe.
  */
-public abstract class StoreJobScheduler implements JobScheduler, MethodOffer.Receiver {
+public abstract class StoreJobScheduler implements JobScheduler, MethodOffer.Receiver, JobInventory {
 
     /** For the results of triggers that have used up the grace period. */
     private static final Duration MIN_STOP_TIMEOUT = Duration.ofSeconds(2);
@@ -217,6 +219,14 @@ public abstract class StoreJobScheduler implements JobScheduler, MethodOffer.Rec
         return call(jobs -> jobs.list(prefix(target)))
                 .flatMapIterable(found -> found)
                 .map(job -> JobMessages.read(JobKeys.jobKey(job.getName(), job.getMetadata()), job.getJob()));
+    }
+
+    @Override
+    public Mono<List<String>> names(JobTarget target, String namePrefix, String after, int limit) {
+        return call(jobs -> jobs.scan(prefix(target) + after, limit)).map(found -> found.stream()
+                .filter(job -> job.key().startsWith(prefix(target) + namePrefix))
+                .map(Trigger::name)
+                .toList());
     }
 
     @Override

@@ -3,6 +3,8 @@ package dev.inlay.dashboard.internal.page;
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.inlay.dashboard.internal.instance.InstanceState;
 import dev.inlay.dashboard.internal.viewer.Viewer;
+import dev.inlay.job.internal.DormantSchedules;
+import dev.inlay.job.internal.trigger.TaskNames;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -60,6 +62,7 @@ record WorkChecks(ApplicationApi api, Texts texts, Viewer viewer, String app, In
         if (api.api().isSingleApplication()) {
             checks.add(0, reads().status().flatMapMany(status -> Flux.fromIterable(ofCluster(status))
                     .concatWith(Flux.fromIterable(ofOutbox(status.path("outbox"))))));
+            checks.add(1, strandedWork());
         }
         return Flux.fromIterable(checks)
                 .concatMap(check -> check.map(found -> new Result(List.of(found), List.of()))
@@ -107,6 +110,28 @@ record WorkChecks(ApplicationApi api, Texts texts, Viewer viewer, String app, In
         return method.retrying()
                 ? new Problem(subject + " is failing", "Its latest run has failed, and will be retried.", link)
                 : null;
+    }
+
+    private Flux<Problem> strandedWork() {
+        return api.get(viewer, app, "/stranded-work")
+                .flatMapIterable(answer -> answer.path("findings"))
+                .map(finding -> new Problem(
+                        finding.path("problem").asText(),
+                        "Cure: " + finding.path("cure").asText() + ".",
+                        linkOf(
+                                finding.path("kind").asText(),
+                                finding.path("name").asText())));
+    }
+
+    private String linkOf(String kind, String name) {
+        return switch (kind) {
+            case "TASKS" ->
+                Links.to(JobListPage.PATH, "app", app, "view", "waiting", "text", TaskNames.PREFIX + name + ":");
+            case "JOBS" -> Links.to(JobListPage.PATH, "app", app, "view", "waiting", "text", name.replace("*", ""));
+            case "DORMANT_SCHEDULE" -> JobPage.link(app, DormantSchedules.PREFIX + name);
+            case "WORKFLOWS" -> Links.to(WorkflowListPage.PATH, "app", app, "name", name);
+            default -> "/applications/" + Links.encode(app);
+        };
     }
 
     private Flux<Problem> stuckTurns(List<InstanceState> instances) {

@@ -10,12 +10,15 @@ import dev.inlay.message.InvokeResponse;
 import dev.inlay.message.MessageBody;
 import dev.inlay.message.MessageHeaders;
 import dev.inlay.message.MessageTooLargeException;
+import dev.inlay.spring.internal.report.Finding;
 import dev.inlay.spring.internal.report.MemberReport;
+import dev.inlay.spring.internal.report.StrandedWork;
 import dev.inlay.spring.internal.report.UndeliveredMessages;
 import dev.inlay.spring.lifecycle.OutboxLifecycle;
 import dev.inlay.spring.outbox.Outbox;
 import dev.inlay.time.TimeSource;
 import java.nio.charset.StandardCharsets;
+import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -24,6 +27,7 @@ import java.util.Optional;
 import java.util.function.Function;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
+import reactor.core.publisher.Flux;
 import reactor.core.publisher.Mono;
 
 /** Answers the requests of the dashboard in this process: a part of the runtime's API, and what only the starter knows. Thread-safe. */
@@ -32,6 +36,10 @@ public final class DashboardApi {
     public static final String MEMBERS = "/members";
     public static final String STATUS = "/status";
     private static final String OUTBOX = "/outbox";
+    private static final String STRANDED = "/stranded-work";
+
+    /** The overview asks every few seconds, and the search makes a query for each method that has tasks. */
+    private static final Duration STRANDED_MAX_AGE = Duration.ofSeconds(10);
 
     /** In Base64, that is within the dashboard's limit. */
     private static final int MAX_ANSWER = 5 << 20;
@@ -42,6 +50,8 @@ public final class DashboardApi {
     private final @Nullable OutboxLifecycle outboxes;
     private final Function<InvokeRequest, Mono<InvokeResponse>> api;
 
+    private final Mono<List<Finding>> withoutCode;
+
     public record Answer(int status, byte[] body) {}
 
     /** @param withCommands whether it also answers all requests of {@code inlay workflow} and {@code inlay jobs} */
@@ -50,6 +60,9 @@ public final class DashboardApi {
         this.runtime = runtime;
         this.outboxes = outboxes;
         this.api = HttpApiServer.forDashboard(runtime.api(() -> {}), withCommands, time);
+        this.withoutCode = Flux.defer(() -> new StrandedWork(runtime).withoutCode())
+                .collectList()
+                .cache(STRANDED_MAX_AGE, time.scheduler());
     }
 
     /** @param path the path and the query, encoded */
@@ -60,6 +73,7 @@ public final class DashboardApi {
         return switch (method.equals("GET") ? path : "") {
             case MEMBERS -> json(Mono.fromSupplier(this::members));
             case STATUS -> json(Mono.fromSupplier(this::status));
+            case STRANDED -> json(withoutCode.map(this::stranded));
             case OUTBOX -> json(listUndelivered());
             default -> sendToRuntime(method, path, body);
         };
@@ -94,6 +108,13 @@ public final class DashboardApi {
                         "problem",
                         Objects.requireNonNullElse(outbox.problem(), ""))));
         return status;
+    }
+
+    private Map<String, List<Finding>> stranded(List<Finding> withoutCode) {
+        return Map.of(
+                "findings",
+                Stream.concat(withoutCode.stream(), new StrandedWork(runtime).unreadable().stream())
+                        .toList());
     }
 
     private Optional<Outbox> outbox() {

@@ -1,0 +1,4 @@
+@NullMarked
+package dev.inlay.former;
+
+import org.jspecify.annotations.NullMarked;

@@ -2,8 +2,10 @@ package com.example.shop
 
 import dev.inlay.internal.kotlin.KotlinMethods
 import org.assertj.core.api.Assertions.assertThat
+import org.junit.jupiter.api.Tag
 import org.junit.jupiter.api.Test
 
+@Tag("slow")
 class MethodNameTests {
 
     @JvmInline

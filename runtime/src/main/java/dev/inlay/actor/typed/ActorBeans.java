@@ -287,7 +287,7 @@ public final class ActorBeans implements ActorHost {
     /** Other code may read the data of the reminder and the state of its actor, so the reminder uses up no attempt. */
     private static Throwable waitIfNotUnderstood(Throwable error) {
         Throwable reason = error instanceof MethodFailure failure ? failure.reason() : error;
-        return reason instanceof NotUnderstoodException ? new UndeliveredException(reason) : error;
+        return reason instanceof NotUnderstoodException misfit ? UndeliveredException.notUnderstood(misfit) : error;
     }
 
     private Mono<TriggerResult> runTimer(ActorKey actor, ActorTrigger timer) {

@@ -28,6 +28,11 @@ public final class RunAbortedException extends RuntimeException {
         return new RunAbortedException("this instance has lost its claim, so another one repeats the work", false);
     }
 
+    public static RunAbortedException refusedCompletion() {
+        return new RunAbortedException(
+                "its transaction has changed its role or become read-only, and may no longer complete the job", false);
+    }
+
     public boolean isShutdown() {
         return isShutdown;
     }

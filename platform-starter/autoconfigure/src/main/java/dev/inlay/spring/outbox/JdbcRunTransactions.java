@@ -6,8 +6,10 @@ import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.Objects;
 import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import javax.sql.DataSource;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.LoggerFactory;
 import org.springframework.dao.DataAccessException;
 import org.springframework.jdbc.core.JdbcTemplate;
 import org.springframework.jdbc.datasource.ConnectionHolder;
@@ -27,6 +29,7 @@ final class JdbcRunTransactions {
     private final DataSource source;
     private final @Nullable Object entityManagerFactory;
     private final JdbcCaller caller;
+    private final Set<String> aborted = ConcurrentHashMap.newKeySet();
 
     /** @param entityManagerFactory null without JPA */
     JdbcRunTransactions(DataSource source, @Nullable Object entityManagerFactory) {
@@ -66,13 +69,24 @@ final class JdbcRunTransactions {
         try {
             return BlockingCalls.await(claim.completeIn(caller), "a commit", "R2DBC");
         } catch (DataAccessException e) {
-            // If it is aborted, the method has caught an error, such as a duplicate key, and is content that nothing
-            // commits.
-            if (e.getCause() instanceof SQLException cause
-                    && (ABORTED.equals(cause.getSQLState()) || REFUSED.contains(cause.getErrorCode()))) {
+            SQLException cause = e.getCause() instanceof SQLException sql ? sql : null;
+            if (cause != null && ABORTED.equals(cause.getSQLState())) {
+                warnOfAbort(String.valueOf(transaction.getTransactionName()));
+                return null;
+            } else if (cause != null && REFUSED.contains(cause.getErrorCode())) {
                 return null;
             }
             throw e;
+        }
+    }
+
+    /** The method may be content that nothing commits, as after a duplicate key. */
+    private void warnOfAbort(String method) {
+        if (aborted.add(method)) {
+            LoggerFactory.getLogger(JdbcRunTransactions.class)
+                    .warn(
+                            "A run of {} has succeeded, but none of its changes are committed: it has caught the failure of a statement, after which PostgreSQL rolls the transaction back (cure: let the exception pass, or run that statement with Propagation.NESTED)",
+                            method);
         }
     }
 

@@ -3,6 +3,7 @@ package dev.inlay.spring.outbox;
 import dev.inlay.internal.call.RunAbortedException;
 import dev.inlay.internal.call.RunStop;
 import dev.inlay.internal.call.RunTransactions;
+import dev.inlay.internal.call.StopCause;
 import dev.inlay.internal.call.SupervisedRun;
 import dev.inlay.job.internal.delivery.TriggerClaim;
 import dev.inlay.job.internal.run.ActiveRun;
@@ -74,7 +75,7 @@ record RunTransactionListener(@Nullable JdbcRunTransactions jdbc) implements Tra
             try {
                 useClaim(ActiveRun.currentClaim(), open, transaction);
             } catch (RunAbortedException lost) {
-                run.stop(RunStop.lostClaim());
+                run.stop(new RunStop(StopCause.LOST_CLAIM, lost));
                 // The interrupt must not break the rollback.
                 Thread.interrupted();
                 throw lost;

@@ -151,8 +151,7 @@ public class SqlJobStore implements JobStore {
 
     @Override
     public Mono<Boolean> finishIn(TaskTable.Caller transaction, long run, Trigger trigger, @Nullable NextAttempt next) {
-        return results.nameFor(transaction)
-                .flatMap(table -> {
+        return results.withName(transaction, table -> {
                     Update finish = claims.finishIn(table, QueueNames.CLAIMED + run, trigger, next);
                     return transaction
                             .statements()

@@ -1,15 +1,18 @@
 package dev.inlay.job.internal.sql;
 
+import dev.inlay.internal.call.RunAbortedException;
 import dev.inlay.internal.sql.MySqlProbes;
 import dev.inlay.internal.sql.Row;
 import dev.inlay.internal.sql.Sql;
 import dev.inlay.internal.sql.SqlProduct;
 import dev.inlay.job.internal.TaskTable;
+import java.sql.SQLException;
 import java.util.Collections;
 import java.util.Map;
 import java.util.Optional;
 import java.util.WeakHashMap;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 import reactor.core.publisher.Mono;
 
@@ -44,6 +47,7 @@ final class TableAccess {
     private final Mono<Place> own;
     private final Map<Object, Optional<String>> names = Collections.synchronizedMap(new WeakHashMap<>());
     private final AtomicReference<@Nullable Place> known;
+    private volatile boolean remembers = true;
 
     /** @param server when the server has started, because its copies have the same ids */
     private record Place(long table, long database, String name, String server) {
@@ -85,10 +89,28 @@ final class TableAccess {
     /** The name of the table for the caller's statements; empty if they do not reach it. */
     Mono<String> nameFor(TaskTable.Caller caller) {
         return caller.connectionTo(scope.product())
-                .flatMap(connection -> Mono.fromSupplier(() -> names.get(connection))
+                .flatMap(connection -> Mono.fromSupplier(() -> remembers ? names.get(connection) : null)
                         .switchIfEmpty(Mono.defer(
                                 () -> lookUp(caller).singleOptional().doOnNext(name -> remember(connection, name)))))
                 .flatMap(Mono::justOrEmpty);
+    }
+
+    /**
+     * Uses the name. If PostgreSQL refuses that although an earlier transaction of the connection was allowed to, the application changes its
+     * role or its mode for single transactions. This one is aborted, so its run is repeated, and from now on each transaction is asked.
+     */
+    <T> Mono<T> withName(TaskTable.Caller caller, Function<String, Mono<T>> statement) {
+        boolean mayBeOutdated = remembers && scope.product() != SqlProduct.MYSQL;
+        return nameFor(caller).flatMap(statement).onErrorMap(error -> mayBeOutdated && isRefusal(error), error -> {
+            remembers = false;
+            return RunAbortedException.refusedCompletion();
+        });
+    }
+
+    /** The states of a missing privilege and of a read-only transaction. */
+    private static boolean isRefusal(Throwable error) {
+        return error.getCause() instanceof SQLException cause
+                && ("42501".equals(cause.getSQLState()) || "25006".equals(cause.getSQLState()));
     }
 
     /** A refusal may be due to the role or the isolation of one transaction. It must not let the later jobs of its connection commit twice. */

@@ -9,6 +9,7 @@ import com.example.runs.Instance;
 import com.example.runs.Postgres;
 import com.zaxxer.hikari.HikariDataSource;
 import dev.inlay.job.JobClient;
+import dev.inlay.job.JobContext;
 import dev.inlay.job.JobOptions;
 import dev.inlay.job.JobRun;
 import java.io.IOException;
@@ -205,6 +206,22 @@ class ExactlyOnceTests {
 
             assertThat(Script.of(Script.failingAfterCommit(other.notes())).complete(other, Chores::transactional))
                     .containsExactly(1);
+        }
+    }
+
+    @Test
+    void aTransactionWithAnotherRoleSucceedsOnAConnectionThatHasCompletedJobs(@TempDir Path home) {
+        try (HikariDataSource single = Instance.pool(Postgres.newDatabase(), 1);
+                Instance other = Studio.start(Access.JDBC, single, home)) {
+            Script.of((id, run) -> {}).complete(other, Chores::transactional);
+            Script tenant = Script.of((id, run) -> {
+                other.notes().add(id, run);
+                other.bean(JdbcTemplate.class).execute("SET LOCAL ROLE pg_monitor");
+                assertThat(JobContext.current().attempt()).isOne();
+            });
+
+            assertThat(tenant.complete(other, Chores::transactional)).containsExactly(2);
+            assertThat(tenant.complete(other, Chores::transactional)).containsExactly(2, 3);
         }
     }
 

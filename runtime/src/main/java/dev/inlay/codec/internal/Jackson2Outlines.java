@@ -18,6 +18,8 @@ import com.fasterxml.jackson.databind.deser.SettableBeanProperty;
 import com.fasterxml.jackson.databind.deser.ValueInstantiator;
 import com.fasterxml.jackson.databind.jsontype.NamedType;
 import com.fasterxml.jackson.databind.jsontype.TypeDeserializer;
+import com.fasterxml.jackson.databind.jsontype.TypeIdResolver;
+import com.fasterxml.jackson.databind.jsontype.impl.ClassNameIdResolver;
 import com.fasterxml.jackson.databind.util.Converter;
 import java.lang.reflect.Type;
 import java.util.ArrayList;
@@ -105,16 +107,21 @@ record Jackson2Outlines(ObjectMapper mapper) {
         if (place != JsonTypeInfo.As.PROPERTY && place != JsonTypeInfo.As.EXISTING_PROPERTY) {
             return TypeOutline.UNKNOWN;
         }
+        TypeIdResolver ids = typed.getTypeIdResolver();
+        if (!ids.getClass().getName().startsWith("com.fasterxml.jackson.")) {
+            // A resolver of the application may need a value to tell its id.
+            return TypeOutline.UNKNOWN;
+        }
+        boolean usesNames = !(ids instanceof ClassNameIdResolver);
         Map<String, Type> byName = new HashMap<>();
         for (NamedType subtype : config.getSubtypeResolver()
                 .collectAndResolveSubtypesByTypeId(
                         config, config.introspectClassAnnotations(type).getClassInfo())) {
             if (!config.constructType(subtype.getType()).isAbstract()) {
-                byName.put(
-                        subtype.hasName()
-                                ? subtype.getName()
-                                : subtype.getType().getSimpleName(),
-                        subtype.getType());
+                String id = usesNames && subtype.hasName()
+                        ? subtype.getName()
+                        : ids.idFromValueAndType(null, subtype.getType());
+                byName.put(id, subtype.getType());
             }
         }
         return new TypeOutline.Subtypes(typed.getPropertyName(), byName);

@@ -5,6 +5,7 @@ import dev.inlay.codec.JsonCodec;
 import dev.inlay.internal.contract.VersionReading.Harm;
 import dev.inlay.internal.contract.VersionReading.Misfit;
 import java.lang.reflect.Type;
+import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
@@ -64,6 +65,23 @@ public final class ContractReader {
      */
     public Mono<List<byte[]>> arguments(@Nullable String stamp, List<byte[]> stored) {
         return whenKnown(stamp, () -> argumentsNow(stamp, stored));
+    }
+
+    /** Gives each absent one of the {@link #arguments} what a new field would get. A mapper may refuse a null for a primitive. */
+    public List<byte[]> withDefaults(List<byte[]> bound) {
+        List<byte[]> all = new ArrayList<>(bound.size());
+        for (int i = 0; i < bound.size(); i++) {
+            all.add(
+                    bound.get(i).length > 0
+                            ? bound.get(i)
+                            : defaultOf(declaration.parameters().get(i)));
+        }
+        return all;
+    }
+
+    private static byte[] defaultOf(Type type) {
+        boolean isPrimitive = type instanceof Class<?> plain && plain.isPrimitive();
+        return (!isPrimitive ? "null" : type == boolean.class ? "false" : "0").getBytes(StandardCharsets.UTF_8);
     }
 
     /** How many arguments a call with this stamp has, for a format that does not tell. That of this code if the stamp names no parameters. */
@@ -255,10 +273,13 @@ public final class ContractReader {
         return null;
     }
 
+    /** A peer that is older than the writer would miss a field as well, and give the work back. */
     private boolean hasPeerFor(ContractEntry writer, Slot slot) {
-        return Objects.requireNonNull(readings).versions().stream()
+        List<ContractEntry> versions = Objects.requireNonNull(readings).versions();
+        return versions.stream()
                 .filter(version -> !version.fingerprint().equals(entry().fingerprint()) && contracts.isRunning(version))
                 .anyMatch(version -> slot.compare(writer, version).stream()
-                        .allMatch(difference -> difference.type() == Difference.Type.ADDED));
+                        .allMatch(difference -> difference.type() == Difference.Type.ADDED
+                                && versions.indexOf(version) > versions.indexOf(writer)));
     }
 }

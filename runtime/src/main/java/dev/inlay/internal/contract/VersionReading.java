@@ -6,6 +6,7 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /** How one version of an entry reads what another has written. The shapes say what may go wrong, and each value says whether it does. Pure. */
@@ -226,6 +227,8 @@ final class VersionReading {
                 && renamed.others().stream()
                         .map(successor ->
                                 renamed.path().ofReader().then(successor).select(reread))
+                        // An empty list has no scalars either.
+                        .filter(after -> after.stream().anyMatch(Objects::nonNull))
                         .anyMatch(after -> StoredJson.scalars(after).equals(before));
     }
 

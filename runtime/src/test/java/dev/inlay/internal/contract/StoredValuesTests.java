@@ -94,7 +94,7 @@ class StoredValuesTests {
     })
     interface Payment {}
 
-    record Card(String number) implements Payment {}
+    record Card(String number) implements Payment, Unnamed {}
 
     record Cash(int coins) implements Payment {}
 
@@ -102,7 +102,19 @@ class StoredValuesTests {
     @JsonSubTypes(@JsonSubTypes.Type(value = NewCard.class, name = "card"))
     interface NewPayment {}
 
-    record NewCard(String token) implements NewPayment {}
+    record NewCard(String token) implements NewPayment, Named {}
+
+    @JsonTypeInfo(use = JsonTypeInfo.Id.NAME, property = "type")
+    @JsonSubTypes(@JsonSubTypes.Type(Card.class))
+    interface Unnamed {}
+
+    @JsonTypeInfo(use = JsonTypeInfo.Id.NAME, property = "type")
+    @JsonSubTypes(@JsonSubTypes.Type(value = NewCard.class, name = "StoredValuesTests$Card"))
+    interface Named {}
+
+    record Basket(List<String> items) {}
+
+    record NewBasket(List<String> lines) {}
 
     record Tree(int amount, List<Tree> children) {}
 
@@ -150,6 +162,8 @@ class StoredValuesTests {
                 new Case(quotes, renamed, "{'a':[" + QUOTE + "]}", "the field '[][].amount'"),
                 new Case(Payment.class, NewPayment.class, "{'type':'cash','coins':3}", "the subtype cash"),
                 new Case(Payment.class, NewPayment.class, "{'type':'card','number':'1'}", "'(card).number'"),
+                new Case(Unnamed.class, Named.class, "{'type':'StoredValuesTests$Card','number':'1'}", ").number'"),
+                new Case(Basket.class, NewBasket.class, "{'items':[]}", "the field 'items'"),
                 new Case(Tree.class, NewTree.class, "{'amount':5,'children':[]}", "the field 'amount'"));
     }
 
@@ -237,6 +251,20 @@ class StoredValuesTests {
         assertThat(refusal.isUnderstoodByPeer()).isTrue();
         assertThat(refusal.dropsOnly()).isTrue();
         assertThat(old.refusalOf("{'amount':500,'currency':'EUR','note':null}")).isNull();
+    }
+
+    @Test
+    void twoOldVersionsDoNotLeaveAValueToEachOther() {
+        deployments.isStrict = false;
+        Instance first = deployments.start(WorkKind.JOB, Quote.class);
+        Instance second = deployments.start(WorkKind.JOB, Wider.class);
+        Instance writer = deployments.start(WorkKind.JOB, Shorter.class);
+        assertThat(first.refusalOf("{'currency':'EUR'}").isUnderstoodByPeer()).isTrue();
+
+        writer.stop();
+
+        assertThat(first.refusalOf("{'currency':'EUR'}")).isNull();
+        assertThat(second.refusalOf("{'currency':'EUR'}")).isNull();
     }
 
     @JsonInclude(JsonInclude.Include.NON_DEFAULT)

@@ -26,6 +26,8 @@ import tools.jackson.databind.deser.bean.BeanDeserializerBase;
 import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.jsontype.NamedType;
 import tools.jackson.databind.jsontype.TypeDeserializer;
+import tools.jackson.databind.jsontype.TypeIdResolver;
+import tools.jackson.databind.jsontype.impl.ClassNameIdResolver;
 import tools.jackson.databind.util.Converter;
 
 /** Asks the deserializers of a mapper of Jackson 3 for {@link TypeOutline}s. */
@@ -110,16 +112,21 @@ record Jackson3Outlines(JsonMapper mapper) {
         if (place != JsonTypeInfo.As.PROPERTY && place != JsonTypeInfo.As.EXISTING_PROPERTY) {
             return TypeOutline.UNKNOWN;
         }
+        TypeIdResolver ids = typed.getTypeIdResolver();
+        if (!ids.getClass().getName().startsWith("tools.jackson.")) {
+            // A resolver of the application may need a value to tell its id.
+            return TypeOutline.UNKNOWN;
+        }
+        boolean usesNames = !(ids instanceof ClassNameIdResolver);
         DeserializationConfig config = context.getConfig();
         Map<String, Type> byName = new HashMap<>();
         for (NamedType subtype : config.getSubtypeResolver()
                 .collectAndResolveSubtypesByTypeId(config, context.introspectClassAnnotations(type))) {
             if (!config.constructType(subtype.getType()).isAbstract()) {
-                byName.put(
-                        subtype.hasName()
-                                ? subtype.getName()
-                                : subtype.getType().getSimpleName(),
-                        subtype.getType());
+                String id = usesNames && subtype.hasName()
+                        ? subtype.getName()
+                        : ids.idFromValueAndType(context, null, subtype.getType());
+                byName.put(id, subtype.getType());
             }
         }
         return new TypeOutline.Subtypes(typed.getPropertyName(), byName);

@@ -7,7 +7,6 @@ import dev.inlay.internal.contract.ContractReader;
 import dev.inlay.internal.contract.NotUnderstoodException;
 import dev.inlay.internal.schedule.UndeliveredException;
 import dev.inlay.scheduler.JobData;
-import java.nio.charset.StandardCharsets;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 import reactor.core.publisher.Mono;
@@ -19,8 +18,6 @@ import reactor.core.publisher.Mono;
  * @param isCall whether the data are the list of a task's arguments, instead of one value
  */
 record StoredArguments(@Nullable ContractReader reader, boolean isCall) {
-
-    private static final byte[] NULL = "null".getBytes(StandardCharsets.UTF_8);
 
     /** Emits the data as this version of the method would have stored them. Declines the trigger if the method would misread them. */
     Mono<byte[]> read(JobData data) {
@@ -42,10 +39,7 @@ record StoredArguments(@Nullable ContractReader reader, boolean isCall) {
             // No version has written that, so the attempt fails.
             return Mono.just(body);
         }
-        return reader.arguments(stamp, stored)
-                .map(bound -> JsonText.list(bound.stream()
-                        .map(value -> value.length == 0 ? NULL : value)
-                        .toList()));
+        return reader.arguments(stamp, stored).map(reader::withDefaults).map(JsonText::list);
     }
 
     /** The type of the data of a new task. */

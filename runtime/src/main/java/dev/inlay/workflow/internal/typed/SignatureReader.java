@@ -8,9 +8,7 @@ import dev.inlay.internal.contract.NotUnderstoodException;
 import dev.inlay.time.BlockingCalls;
 import dev.inlay.workflow.internal.core.StuckException;
 import dev.inlay.workflow.internal.core.StuckReason;
-import java.lang.reflect.Type;
 import java.nio.charset.StandardCharsets;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
@@ -58,7 +56,7 @@ record SignatureReader(Signature signature, @Nullable ContractReader contract) {
         }
         return stamp.isEmpty()
                 ? reader.arguments(null, stored).thenReturn(input)
-                : reader.arguments(stamp, stored).map(this::join);
+                : reader.arguments(stamp, stored).map(reader::withDefaults).map(Signature::join);
     }
 
     /** One argument is stored bare, so only the writer's parameters tell a list of arguments from an argument that is a list. Null if it is no list. */
@@ -72,23 +70,6 @@ record SignatureReader(Signature signature, @Nullable ContractReader contract) {
         } catch (CodecException reportedWhenItIsDecoded) {
             return null;
         }
-    }
-
-    private String join(List<byte[]> bound) {
-        List<byte[]> all = new ArrayList<>(bound.size());
-        for (int i = 0; i < bound.size(); i++) {
-            all.add(
-                    bound.get(i).length > 0
-                            ? bound.get(i)
-                            : absent(signature.parameters().get(i)));
-        }
-        return Signature.join(all);
-    }
-
-    /** A new parameter gets what a new field would get. */
-    private static byte[] absent(Type type) {
-        boolean isPrimitive = type instanceof Class<?> plain && plain.isPrimitive();
-        return (!isPrimitive ? "null" : type == boolean.class ? "false" : "0").getBytes(StandardCharsets.UTF_8);
     }
 
     /**

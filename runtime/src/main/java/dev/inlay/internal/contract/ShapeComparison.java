@@ -9,6 +9,9 @@ import java.util.stream.Stream;
 /** Finds what a reader may misread of the values that were written with another shape. Pure. */
 final class ShapeComparison {
 
+    /** How a {@link Type#RETYPED} names a map. */
+    static final String MAP = "map";
+
     /** Each type of a list holds all values of those before it. */
     private static final List<List<String>> WIDENINGS = List.of(
             List.of("byte", "short", "int", "long", "BigInteger", "BigDecimal"),
@@ -139,6 +142,6 @@ final class ShapeComparison {
         } else if (shape instanceof Shape.Choice choice) {
             return "subtype named in '" + choice.property() + "'";
         }
-        return shape instanceof Shape.ListOf ? "list" : shape instanceof Shape.MapOf ? "map" : "object";
+        return shape instanceof Shape.ListOf ? "list" : shape instanceof Shape.MapOf ? MAP : "object";
     }
 }

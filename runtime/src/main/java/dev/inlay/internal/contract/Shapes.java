@@ -134,7 +134,7 @@ final class Shapes {
                 }
                 aliases.put(written.toString(), aliasesOf(type.getField(((Enum<?>) constant).name())));
             }
-        } catch (CodecException | NoSuchFieldException unwritable) {
+        } catch (CodecException | NoSuchFieldException | LinkageError unwritable) {
             return Shape.ANY;
         }
         return new Shape.Constants(aliases);

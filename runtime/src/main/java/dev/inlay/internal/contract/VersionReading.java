@@ -7,6 +7,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /** How one version of an entry reads what another has written. The shapes say what may go wrong, and each value says whether it does. Pure. */
@@ -236,8 +237,11 @@ final class VersionReading {
         List<@Nullable Object> before = retyped.path().select(tree);
         List<@Nullable Object> after = retyped.path().ofReader().select(reread);
         if (!before.stream().allMatch(StoredJson::isScalar)) {
-            // The mapper has accepted the structure, whose own fields may differ in harmless ways.
-            return true;
+            // The mapper has accepted the structure, whose own fields may differ in harmless ways. No shape has the
+            // keys of a map.
+            return !retyped.name().equals(ShapeComparison.MAP)
+                    || reader.kind().readsInPart()
+                    || Set.copyOf(StoredJson.scalars(after)).containsAll(StoredJson.scalars(before));
         }
         // Another application may spell a time or an id in any way that the type accepts.
         return (reader.kind().readsInPart() && areTexts(before) && areTexts(after))

@@ -135,6 +135,7 @@ class StoredValuesTests {
     static Stream<Case> changes() {
         Type quotes = new TypeRef<Map<String, List<Optional<Quote>>>>() {}.type();
         Type renamed = new TypeRef<Map<String, List<Renamed>>>() {}.type();
+        Type numbers = new TypeRef<Map<String, Integer>>() {}.type();
         return Stream.of(
                 new Case(Quote.class, Moved.class, QUOTE, null),
                 new Case(Quote.class, Longer.class, QUOTE, null),
@@ -163,6 +164,7 @@ class StoredValuesTests {
                 new Case(Payment.class, NewPayment.class, "{'type':'cash','coins':3}", "the subtype cash"),
                 new Case(Payment.class, NewPayment.class, "{'type':'card','number':'1'}", "'(card).number'"),
                 new Case(Unnamed.class, Named.class, "{'type':'StoredValuesTests$Card','number':'1'}", ").number'"),
+                new Case(numbers, Money.class, "{'amount':500}", "stored as map, and does not fit object"),
                 new Case(Basket.class, NewBasket.class, "{'items':[]}", "the field 'items'"),
                 new Case(Tree.class, NewTree.class, "{'amount':5,'children':[]}", "the field 'amount'"));
     }
@@ -210,6 +212,26 @@ class StoredValuesTests {
                 .isNull();
         assertThat(deploy(WorkKind.REMINDER, Method.class, Fewer.class).refusalOf("'CARD'"))
                 .isNull();
+    }
+
+    @Test
+    void aMapBecomesARecordThatHasAllItsKeys() {
+        Type map = new TypeRef<Map<String, Object>>() {}.type();
+
+        assertThat(deploy(WorkKind.JOB, map, Longer.class).refusalOf(QUOTE)).isNull();
+    }
+
+    enum Uninitializable {
+        ONLY(Integer.parseInt("unset"));
+
+        Uninitializable(int setting) {}
+    }
+
+    @Test
+    void anEnumThatCannotBeInitializedHasNoShape() {
+        assertThat(Deployments.describe(Declaration.of(WorkKind.JOB, "work").withValue(Uninitializable.class))
+                        .value())
+                .isEqualTo(Shape.ANY);
     }
 
     @Test

@@ -52,6 +52,8 @@ public final class TriggerLog {
                 || outcome.equals(Outcome.DECLARED_ELSEWHERE)
                 || !warnings.tryAcquire()) {
             LOG.debug("{} waits: {}", nameOf(key), outcome.reason());
+        } else if (outcome.reason().contains(DeclineTimeout.WAITS_FOR_CODE)) {
+            LOG.warn("{} uses up no attempts while {}", nameOf(key), outcome.reason());
         } else if (outcome.kind() == Outcome.Kind.DECLINED) {
             LOG.warn(
                     "{} waits for an instance that has its handler, for up to {} minutes: {}",

@@ -51,10 +51,18 @@ record Difference(Type type, ValuePath path, String name, List<String> others, b
 
     /** Whether this is a new field that one of these differences takes for the new name of another. */
     boolean isSuccessorIn(List<Difference> all) {
-        return type == Type.ADDED
-                && all.stream()
-                        .anyMatch(other ->
-                                other.type == Type.RENAMED && other.path.equals(path) && other.others.contains(name));
+        return type == Type.ADDED && followsRenameIn(all);
+    }
+
+    /** Whether this is such a field, but one that the mapper requires. The rename is then the cause to name. */
+    boolean isRequiredSuccessorIn(List<Difference> all) {
+        return type == Type.REQUIRED && followsRenameIn(all);
+    }
+
+    private boolean followsRenameIn(List<Difference> all) {
+        return all.stream()
+                .anyMatch(
+                        other -> other.type == Type.RENAMED && other.path.equals(path) && other.others.contains(name));
     }
 
     /** Whether both concern the same field. */

@@ -164,6 +164,7 @@ final class VersionReading {
             return new Misfit(
                     Harm.UNREADABLE,
                     met.stream()
+                            .filter(each -> !each.isRequiredSuccessorIn(met))
                             .min(Comparator.comparing(VersionReading::isReadableAsARule))
                             .orElseThrow());
         }

@@ -46,6 +46,8 @@ class StoredValuesTests {
 
     record Renamed(int cents, String currency) {}
 
+    record Insisting(@JsonProperty(required = true) int cents, String currency) {}
+
     record Aliased(@JsonAlias("amount") int cents, String currency) {}
 
     record Mapped(@JsonProperty("amount") int cents, String currency) {}
@@ -152,6 +154,7 @@ class StoredValuesTests {
                 new Case(Method.class, String.class, "'CASH'", null),
                 new Case(Quote.class, Renamed.class, QUOTE, "the field 'amount', and this code has 'cents' instead"),
                 new Case(Aliased.class, Renamed.class, QUOTE, "the field 'amount'"),
+                new Case(Quote.class, Insisting.class, QUOTE, "@JsonAlias(\"amount\")"),
                 new Case(Quote.class, Demanding.class, QUOTE, "lacks the field 'note'"),
                 new Case(Quote.class, Nested.class, QUOTE, "'amount' was stored as int, and does not fit object"),
                 new Case(Wider.class, Quote.class, "{'amount':5000000000}", "stored as long"),

@@ -36,7 +36,7 @@ public final class DeclineTimeout {
      * @param job identifies the job
      */
     public Outcome apply(Object job, Progress progress, Outcome outcome, Instant now) {
-        if (outcome.kind() != Outcome.Kind.DECLINED || outcome.reason().contains(WAITS_FOR_CODE)) {
+        if (outcome.kind() != Outcome.Kind.DECLINED || waitsForCode(outcome)) {
             return outcome;
         }
         forgetBefore(now.minus(FORGET_AFTER));
@@ -46,6 +46,10 @@ public final class DeclineTimeout {
         }
         Instant since = firstDeclines.getOrDefault(dueTime, progress.due());
         return since.isAfter(now.minus(MAX_WAIT)) ? outcome : Outcome.failed(outcome.reason());
+    }
+
+    static boolean waitsForCode(Outcome outcome) {
+        return outcome.kind() == Outcome.Kind.DECLINED && outcome.reason().contains(WAITS_FOR_CODE);
     }
 
     private void forgetBefore(Instant limit) {

@@ -100,7 +100,7 @@ final class Fleet implements AutoCloseable {
     Instance start(Version version, String... properties) {
         int number = all.size();
         List<String> command = new ArrayList<>(ChildProcess.javaCommand(
-                List.of("-XX:TieredStopAtLevel=1", "-XX:+UseSerialGC", "-Xmx384m", "-Dinstance=" + number),
+                List.of("-XX:TieredStopAtLevel=1", "-XX:+UseSerialGC", "-Xmx384m", "-Dinstance=" + number, "-Dreplays=" + (version == Version.CURED)),
                 "shop.Main",
                 "--spring.application.name=shop",
                 "--spring.main.web-application-type=none",
@@ -217,7 +217,7 @@ final class Fleet implements AutoCloseable {
     public void close() throws IOException {
         all.forEach(instance -> instance.process().handle().destroyForcibly());
         all.forEach(instance -> instance.process().lines().stream()
-                .filter(line -> line.matches(".* (WARN|ERROR) .*|> failed.*") && !line.endsWith("not begun yet"))
+                .filter(line -> line.matches(".* (WARN|ERROR) .*|> failed.*") && !line.matches(".*(not begun yet|has ended)"))
                 .distinct()
                 .limit(40)
                 .forEach(line -> System.out.println(instance.number() + " " + instance.version() + ": " + line)));

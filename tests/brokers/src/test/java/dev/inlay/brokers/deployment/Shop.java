@@ -7,11 +7,14 @@ import dev.inlay.actor.ActorClient;
 import dev.inlay.actor.ActorKey;
 import dev.inlay.codec.JsonCodec;
 import dev.inlay.internal.contract.ContractDocuments;
+import dev.inlay.internal.contract.ContractEntry;
 import dev.inlay.internal.contract.Contracts;
+import dev.inlay.internal.contract.WorkKind;
 import dev.inlay.job.BlockingJobClient;
 import dev.inlay.job.JobClient;
 import dev.inlay.job.TaskOptions;
 import dev.inlay.pubsub.PublishClient;
+import dev.inlay.pubsub.RawTopicClient;
 import dev.inlay.workflow.BlockingWorkflowClient;
 import dev.inlay.workflow.WorkflowClient;
 import java.time.Duration;
@@ -57,6 +60,9 @@ public final class Shop {
                 .filter(wait -> !wait.isUnderstoodByPeer() && printed.add(wait.name()))
                 .forEach(wait -> System.out.println("> waiting " + wait.name() + " ."));
         try {
+            if (Boolean.getBoolean("replays")) {
+                replayDeadLetters();
+            }
             sql.queryForList(
                             "select * from items where (token is null and creator = ?)"
                                     + " or (state = 'releasing' and id not in (select id from notes))",
@@ -66,6 +72,16 @@ public final class Shop {
                     .forEach(item -> threads.execute(() -> work(item)));
         } catch (RuntimeException e) {
             System.out.println("> failed to poll: " + e);
+        }
+    }
+
+    /** As an operator does after the cure. */
+    private void replayDeadLetters() {
+        RawTopicClient topics = context.getBean(InlayRuntime.class).client(RawTopicClient.class);
+        for (ContractEntry entry : contracts.entries()) {
+            if (entry.kind() == WorkKind.LISTENER) {
+                topics.replay("pubsub", entry.name().substring("pubsub/".length())).block();
+            }
         }
     }
 
@@ -122,7 +138,7 @@ public final class Shop {
 
         /** No API starts a reminder early. */
         public void makeDue(String id) {
-            if (sql().update("update inlay_cluster_jobs set due_at = 0 where job_key like ? and queue = 'scheduled'", "%" + id + "%")
+            if (sql().update("update inlay_cluster_jobs set due_at = 0 where job_key like ? and queue like '%scheduled'", "%" + id + "%")
                     == 0) {
                 throw new IllegalStateException("its reminder is not scheduled");
             }

@@ -259,6 +259,10 @@ public final class ContractReader {
         String cure = reading.isNewer() ? "deploy the newer version, which has stored it" : difference.cure();
         if (reading.isNewer() && difference.type() == Difference.Type.REMOVED) {
             cure += "; " + difference.cure();
+        } else if (reading.isNewer() && difference.type() == Difference.Type.ADDED) {
+            // An alias makes this a new version, which is then the latest.
+            cure += "; if the " + difference.noun() + " was added again on purpose, annotate it with @JsonAlias(\""
+                    + difference.name() + "\")";
         }
         boolean isOptional = misfit.harm() == Harm.LOSS && kind.readsInPart();
         if (misfit.harm() == Harm.UNREADABLE

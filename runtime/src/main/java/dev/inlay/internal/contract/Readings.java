@@ -70,9 +70,13 @@ final class Readings {
         if (index >= 0) {
             return ofVersion(slot, index, List.of());
         }
-        ContractEntry writer = history.find(fingerprint);
-        return new VersionReading(
-                List.of(writer == null ? Stamp.writerOf(stamp, own) : writer, own), slot, false, List.of());
+        ContractEntry renamed = history.find(fingerprint);
+        if (renamed != null) {
+            return new VersionReading(List.of(renamed, own), slot, false, List.of());
+        }
+        // The order of the two is unknown. An argument that would be dropped may be new, and one that is missing is usual.
+        ContractEntry writer = Stamp.writerOf(stamp, own);
+        return new VersionReading(List.of(writer, own), slot, true, slot.compare(writer, own));
     }
 
     private VersionReading ofVersion(Slot slot, int index, List<Difference> usual) {

@@ -33,6 +33,8 @@ class StoredArgumentsTests {
         @JsonIgnoreProperties("cents")
         void givenUp(long order);
 
+        void restored(long order, @JsonAlias("cents") int cents);
+
         void delayed(long order, Duration cents);
     }
 
@@ -95,7 +97,8 @@ class StoredArgumentsTests {
         Instance old = start("partial");
         Instance next = start("whole").stop();
 
-        assertThatThrownBy(() -> old.arguments(next, "7")).hasMessageContaining("lacks the parameter 'cents'");
+        assertThatThrownBy(() -> old.arguments(next, "7")).hasMessageContainingAll("lacks the parameter 'cents'", "@JsonAlias(\"cents\")");
+        assertThat(start("restored").arguments(next, "7")).containsExactly("7", "-");
     }
 
     @Test
@@ -159,6 +162,8 @@ class StoredArgumentsTests {
         Instance old = start("partial").stop();
 
         assertThat(start("swapped").arguments(old, "7", "500")).containsExactly("500", "7");
+        assertThat(start("inFront").arguments(old, "7", "500")).containsExactly("-", "7", "500");
+        assertThatThrownBy(() -> start("whole").arguments(old, "7", "500")).hasMessageContaining("'cents'");
         assertThatThrownBy(() -> start("renamed").arguments(old, "7", "500"))
                 .isInstanceOf(NotUnderstoodException.class);
     }

@@ -34,4 +34,13 @@ class DeclineTimeoutTests {
         assertThat(decline("report", A_DAY_LATE)).isEqualTo(FAILED);
         assertThat(decline("report", A_DAY_LATE.plus(Duration.ofHours(3)))).isEqualTo(DECLINED);
     }
+
+    @Test
+    void aTriggerThatTheCodeWouldMisreadWaitsWithoutALimit() {
+        Outcome waits = Outcome.declined(DeclineTimeout.WAITS_FOR_CODE + "it has the field 'amount'");
+        Progress progress = new Progress(DUE, DUE, 0, 0);
+
+        assertThat(timeout.apply("refund", progress, waits, DUE)).isEqualTo(waits);
+        assertThat(timeout.apply("refund", progress, waits, DUE.plusSeconds(3600))).isEqualTo(waits);
+    }
 }

@@ -16,6 +16,8 @@ import jakarta.servlet.Filter;
 import jakarta.servlet.http.HttpServlet;
 import jakarta.servlet.http.HttpServletRequest;
 import jakarta.servlet.http.HttpServletResponse;
+import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -170,9 +172,11 @@ class RouteLookupTests {
         "REACTIVE, true, controller function filter"
     })
     void onlyRoutesThatExistGetRequests(
-            WebApplicationType type, boolean hasFilter, String served, @TempDir Path home, CapturedOutput log) {
+            WebApplicationType type, boolean hasFilter, String served, @TempDir Path home, CapturedOutput log) throws IOException {
+        Files.writeString(Files.createDirectories(home.resolve("files/dapr")).resolve("subscribe"), "[]");
+        String files = "--spring.web.resources.static-locations=" + home.resolve("files").toUri();
         try (ApplicationLauncher launcher = new ApplicationLauncher(home)) {
-            ConfigurableApplicationContext shop = launcher.start(Shop.class, "shop", type, "--filter=" + hasFilter);
+            ConfigurableApplicationContext shop = launcher.start(Shop.class, "shop", type, "--filter=" + hasFilter, files);
             Seen seen = shop.getBean(Seen.class);
             AppChannel channel = shop.getBean(AppChannel.class);
             BlockingJobClient jobs = shop.getBean(JobClient.class).blocking();
@@ -188,6 +192,8 @@ class RouteLookupTests {
             assertThat(List.of("job/missing", "job/page", "job/secured"))
                     .allSatisfy(path -> assertThat(statusOf(channel.invokeRoute(post(path))))
                             .isNull());
+            assertThat(statusOf(channel.invokeRoute(new InvokeRequest("shop", "GET", "dapr/subscribe"))))
+                    .isEqualTo(200);
             assertThat(seen.exceptions).isEmpty();
             assertThat(log).doesNotContain(" ERROR ");
             if (!hasFilter) {

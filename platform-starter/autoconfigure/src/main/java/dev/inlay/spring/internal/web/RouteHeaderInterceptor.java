@@ -16,7 +16,7 @@ public final class RouteHeaderInterceptor implements HandlerInterceptor {
         // The controller of the error page gets every missing path.
         if (request.getHeader(RouteHeader.NAME) == null || request.getDispatcherType() == DispatcherType.ERROR) {
             return true;
-        } else if (isRoute(handler)) {
+        } else if (isRoute(handler, request)) {
             response.setHeader(RouteHeader.NAME, RouteHeader.VALUE);
             return true;
         } else if (request.getDispatcherType() != DispatcherType.REQUEST) {
@@ -28,7 +28,9 @@ public final class RouteHeaderInterceptor implements HandlerInterceptor {
     }
 
     /** The handlers for static resources match every path. */
-    static boolean isRoute(Object handler) {
-        return !(handler instanceof ResourceHttpRequestHandler || handler instanceof DefaultServletHttpRequestHandler);
+    static boolean isRoute(Object handler, HttpServletRequest request) {
+        return handler instanceof ResourceHttpRequestHandler files
+                ? Routes.hasFile(files.getLocations(), request.getServletPath())
+                : !(handler instanceof DefaultServletHttpRequestHandler);
     }
 }

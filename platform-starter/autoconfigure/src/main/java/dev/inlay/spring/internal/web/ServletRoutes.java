@@ -75,7 +75,7 @@ public record ServletRoutes(ApplicationContext context) implements Routes {
     private static boolean hasHandler(HandlerMapping mapping, HttpServletRequest request) throws Exception {
         try {
             HandlerExecutionChain chain = mapping.getHandler(request);
-            return chain != null && RouteHeaderInterceptor.isRoute(chain.getHandler());
+            return chain != null && RouteHeaderInterceptor.isRoute(chain.getHandler(), request);
         } catch (HttpRequestMethodNotSupportedException e) {
             return false;
         } catch (HttpMediaTypeException e) {

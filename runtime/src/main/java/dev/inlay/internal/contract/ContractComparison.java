@@ -19,11 +19,11 @@ public final class ContractComparison {
     public static List<ContractChange> compare(List<ContractEntry> before, List<ContractEntry> after) {
         List<ContractChange> changes = new ArrayList<>();
         List<ContractEntry> added = new ArrayList<>(after);
+        before.forEach(earlier -> added.remove(successorOf(earlier.key(), after)));
         for (ContractEntry earlier : before) {
             ContractEntry later = successorOf(earlier.key(), after);
-            added.remove(later);
             if (later == null) {
-                changes.add(removed(earlier));
+                changes.add(removed(earlier, added));
             } else if (!later.equals(earlier)) {
                 changes.add(changed(earlier, later, after));
             }
@@ -41,8 +41,16 @@ public final class ContractComparison {
                 .orElse(null);
     }
 
-    private static ContractChange removed(ContractEntry entry) {
-        Harm harm = harmOfRemoval("it is gone", entry.kind(), entry.name());
+    private static ContractChange removed(ContractEntry entry, List<ContractEntry> added) {
+        boolean mayBeRenamedSchedule = entry.kind() == WorkKind.SCHEDULE
+                && added.stream().anyMatch(other -> other.kind() == WorkKind.SCHEDULE);
+        Harm harm = mayBeRenamedSchedule
+                ? new Harm(
+                        "it is gone, and another schedule is new",
+                        "if that is a rename, the schedule starts anew, and both names run during the deployment",
+                        "add the old name to the formerNames of its annotation",
+                        false)
+                : harmOfRemoval("it is gone", entry.kind(), entry.name());
         return harm == null
                 ? new ContractChange(entry.key(), List.of(), List.of("it is gone"), false)
                 : new ContractChange(entry.key(), List.of(harm), List.of(), false);
@@ -74,7 +82,9 @@ public final class ContractComparison {
         List<Harm> harms = new ArrayList<>();
         List<String> harmless = new ArrayList<>();
         for (Difference difference : forward) {
-            if (difference.type() != Type.ADDED) {
+            if (difference.isRequiredSuccessorIn(forward)) {
+                continue;
+            } else if (difference.type() != Type.ADDED) {
                 harms.add(harm(difference, later.kind()));
             } else if (!difference.isSuccessorIn(forward)) {
                 harmless.add(difference.field() + " is new, and null or zero in stored work");

@@ -256,14 +256,7 @@ public final class ContractReader {
         WorkKind kind = declaration.kind();
         Difference difference = misfit.difference();
         boolean hasPeer = hasPeerFor(reading.writer(), slot);
-        String cure = reading.isNewer() ? "deploy the newer version, which has stored it" : difference.cure();
-        if (reading.isNewer() && difference.type() == Difference.Type.REMOVED) {
-            cure += "; " + difference.cure();
-        } else if (reading.isNewer() && difference.type() == Difference.Type.ADDED) {
-            // An alias makes this a new version, which is then the latest.
-            cure += "; if the " + difference.noun() + " was added again on purpose, annotate it with @JsonAlias(\""
-                    + difference.name() + "\")";
-        }
+        String cure = hasPeer && reading.isNewer() ? "complete the deployment of the newer version, which is running" : cureFor(reading, difference);
         boolean isOptional = misfit.harm() == Harm.LOSS && kind.readsInPart();
         if (misfit.harm() == Harm.UNREADABLE
                 || (hasPeer && !kind.failsCalls())
@@ -278,6 +271,21 @@ public final class ContractReader {
     }
 
     /** A peer that is older than the writer would miss a field as well, and give the work back. */
+    private static String cureFor(VersionReading reading, Difference difference) {
+        String rollForward = "deploy the newer version, which has stored it";
+        if (!reading.isNewer()) {
+            return difference.cure();
+        }
+        return switch (difference.type()) {
+            case REMOVED -> rollForward + "; " + difference.cure();
+            // An alias makes this a new version, which is then the latest.
+            case ADDED ->
+                rollForward + "; if the " + difference.noun() + " was added again on purpose, annotate it with @JsonAlias(\""
+                        + difference.name() + "\")";
+            default -> rollForward;
+        };
+    }
+
     private boolean hasPeerFor(ContractEntry writer, Slot slot) {
         List<ContractEntry> versions = Objects.requireNonNull(readings).versions();
         return versions.stream()

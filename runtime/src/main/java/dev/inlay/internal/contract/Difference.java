@@ -81,7 +81,9 @@ record Difference(Type type, ValuePath path, String name, List<String> others, b
 
     /** As {@code 'order.amount'} or {@code the value}. */
     String place() {
-        String text = path.toString();
+        List<ValuePath.Step> steps = path.steps();
+        // That path ends with the subtype itself.
+        String text = new ValuePath(steps.subList(0, steps.size() - (type == Type.UNKNOWN_SUBTYPE ? 1 : 0))).toString();
         return text.isEmpty() ? "the value" : isParameter ? "the parameter '" + text + "'" : "'" + text + "'";
     }
 
@@ -114,7 +116,7 @@ record Difference(Type type, ValuePath path, String name, List<String> others, b
                         + "\"); if the value is not needed, " + ignore;
             case RETYPED -> "keep the type " + name + ", and add a " + noun() + " with another name for the new type";
             case UNKNOWN_CONSTANT -> "keep the constant, or annotate its successor with @JsonAlias(\"" + name + "\")";
-            case UNKNOWN_SUBTYPE -> "keep a subtype with that name";
+            case UNKNOWN_SUBTYPE -> "keep the subtype, or add \"" + name + "\" to the names of its successor in @JsonSubTypes.Type";
         };
     }
 }

@@ -50,11 +50,9 @@ public final class TriggerLog {
     public void undelivered(JobKey key, Outcome outcome) {
         if (outcome.kind() == Outcome.Kind.RETURNED
                 || outcome.equals(Outcome.DECLARED_ELSEWHERE)
-                // The contract reports that, with its cure.
-                || DeclineTimeout.waitsForCode(outcome)
                 || !warnings.tryAcquire()) {
             LOG.debug("{} waits: {}", nameOf(key), outcome.reason());
-        } else if (outcome.reason().contains(DeclineTimeout.WAITS_FOR_CODE)) {
+        } else if (DeclineTimeout.waitsForCode(outcome)) {
             LOG.warn("{} uses up no attempts while {}", nameOf(key), outcome.reason());
         } else if (outcome.kind() == Outcome.Kind.DECLINED) {
             LOG.warn(

@@ -96,6 +96,15 @@ class ContractFileTests {
     }
 
     @Test
+    void aRenamedScheduleFailsAndARemovedOneDoesNot() throws IOException {
+        earlier("schedule Reports.repeated:", "schedule Reports.again:");
+        assertThatThrownBy(this::check).hasMessageContainingAll("schedule Reports.again", "both names run");
+
+        earlier("schedule Reports.repeated:", "schedule Reports.again: {}\nschedule Reports.repeated:");
+        check();
+    }
+
+    @Test
     void aHarmlessChangeRewritesTheFileExceptOnABuildServer() throws IOException {
         String earlier = earlier("          to: String\n", "");
         variables.put("CI", "true");

@@ -6,6 +6,8 @@ import dev.inlay.spring.InlayProperties;
 import dev.inlay.spring.lifecycle.LifecyclePhases;
 import dev.inlay.time.TimeSource;
 import java.time.Duration;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 import org.springframework.boot.context.event.ApplicationStartedEvent;
 import org.springframework.context.ApplicationListener;
 import org.springframework.context.SmartLifecycle;
@@ -18,6 +20,8 @@ import reactor.core.publisher.Sinks;
  * other instances would not know.
  */
 public final class ContractLifecycle implements SmartLifecycle, ApplicationListener<ApplicationStartedEvent>, Ordered {
+
+    private static final Logger LOG = LoggerFactory.getLogger(ContractLifecycle.class);
 
     /** A scheduler that is down, or a member that has crashed, does not delay the start any longer. */
     private static final Duration MAX_WAIT = Duration.ofSeconds(5);
@@ -34,7 +38,10 @@ public final class ContractLifecycle implements SmartLifecycle, ApplicationListe
     @Override
     public void start() {
         running = true;
-        contracts.publish().doOnTerminate(published::tryEmitEmpty).subscribe();
+        // An application may define the runtime itself, and a contract that is not published is no reason to fail the start.
+        Mono.defer(contracts::publish)
+                .doOnTerminate(published::tryEmitEmpty)
+                .subscribe(null, failure -> LOG.warn("The application's contract was not published: {}", failure.toString()));
     }
 
     @Override

@@ -36,7 +36,8 @@ public final class TestContract {
         List<ContractEntry> current =
                 context.getBean(InlayRuntime.class).client(Contracts.class).entries();
         boolean exists = Files.exists(path);
-        List<ContractChange> changes = ContractComparison.compare(exists ? ContractFile.read(path) : List.of(), current);
+        List<ContractChange> changes =
+                ContractComparison.compare(exists ? ContractFile.read(path) : List.of(), current);
         if (changes.stream().anyMatch(change -> !change.harms().isEmpty())) {
             throw new AssertionError("the code has changed in a way that harms stored work:\n\n" + harms(changes)
                     + "\nTo accept a change, as when no such work is stored, delete its entry from " + path

@@ -256,7 +256,9 @@ public final class ContractReader {
         WorkKind kind = declaration.kind();
         Difference difference = misfit.difference();
         boolean hasPeer = hasPeerFor(reading.writer(), slot);
-        String cure = hasPeer && reading.isNewer() ? "complete the deployment of the newer version, which is running" : cureFor(reading, difference);
+        String cure = hasPeer && reading.isNewer()
+                ? "complete the deployment of the newer version, which is running"
+                : cureFor(reading, difference);
         boolean isOptional = misfit.harm() == Harm.LOSS && kind.readsInPart();
         if (misfit.harm() == Harm.UNREADABLE
                 || (hasPeer && !kind.failsCalls())
@@ -280,8 +282,8 @@ public final class ContractReader {
             case REMOVED -> rollForward + "; " + difference.cure();
             // An alias makes this a new version, which is then the latest.
             case ADDED ->
-                rollForward + "; if the " + difference.noun() + " was added again on purpose, annotate it with @JsonAlias(\""
-                        + difference.name() + "\")";
+                rollForward + "; if the " + difference.noun()
+                        + " was added again on purpose, annotate it with @JsonAlias(\"" + difference.name() + "\")";
             default -> rollForward;
         };
     }

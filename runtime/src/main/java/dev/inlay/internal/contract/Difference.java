@@ -116,7 +116,8 @@ record Difference(Type type, ValuePath path, String name, List<String> others, b
                         + "\"); if the value is not needed, " + ignore;
             case RETYPED -> "keep the type " + name + ", and add a " + noun() + " with another name for the new type";
             case UNKNOWN_CONSTANT -> "keep the constant, or annotate its successor with @JsonAlias(\"" + name + "\")";
-            case UNKNOWN_SUBTYPE -> "keep the subtype, or add \"" + name + "\" to the names of its successor in @JsonSubTypes.Type";
+            case UNKNOWN_SUBTYPE ->
+                "keep the subtype, or add \"" + name + "\" to the names of its successor in @JsonSubTypes.Type";
         };
     }
 }

@@ -74,7 +74,8 @@ final class Readings {
         if (renamed != null) {
             return new VersionReading(List.of(renamed, own), slot, false, List.of());
         }
-        // The order of the two is unknown. An argument that would be dropped may be new, and one that is missing is usual.
+        // The order of the two is unknown. An argument that would be dropped may be new, and one that is missing is
+        // usual.
         ContractEntry writer = Stamp.writerOf(stamp, own);
         return new VersionReading(List.of(writer, own), slot, true, slot.compare(writer, own));
     }

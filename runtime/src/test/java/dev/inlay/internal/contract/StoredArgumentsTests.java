@@ -97,7 +97,8 @@ class StoredArgumentsTests {
         Instance old = start("partial");
         Instance next = start("whole").stop();
 
-        assertThatThrownBy(() -> old.arguments(next, "7")).hasMessageContainingAll("lacks the parameter 'cents'", "@JsonAlias(\"cents\")");
+        assertThatThrownBy(() -> old.arguments(next, "7"))
+                .hasMessageContainingAll("lacks the parameter 'cents'", "@JsonAlias(\"cents\")");
         assertThat(start("restored").arguments(next, "7")).containsExactly("7", "-");
     }
 

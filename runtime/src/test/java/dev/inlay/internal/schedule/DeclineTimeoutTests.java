@@ -41,6 +41,7 @@ class DeclineTimeoutTests {
         Progress progress = new Progress(DUE, DUE, 0, 0);
 
         assertThat(timeout.apply("refund", progress, waits, DUE)).isEqualTo(waits);
-        assertThat(timeout.apply("refund", progress, waits, DUE.plusSeconds(3600))).isEqualTo(waits);
+        assertThat(timeout.apply("refund", progress, waits, DUE.plusSeconds(3600)))
+                .isEqualTo(waits);
     }
 }

@@ -42,11 +42,21 @@ final class ConflictClauseDialect implements JobDialect {
             from unnest(?::text[], ?::bigint[], ?::text[], ?::bigint[], ?::bigint[], ?::bigint[], ?::bytea[], ?::bytea[])
               as task (job_key, generation, queue, due_at, tick_at, created_at, definition, data)""";
 
-    private static final String ROWS = " select * from unnest(?::text[], ?::bigint[], ?::int[], ?::int[], ?::text[], ?::bigint[],"
-            + " ?::bigint[], ?::bigint[], ?::bytea[], ?::bytea[])";
+    private static final String ROWS =
+            " select * from unnest(?::text[], ?::bigint[], ?::int[], ?::int[], ?::text[], ?::bigint[],"
+                    + " ?::bigint[], ?::bigint[], ?::bytea[], ?::bytea[])";
 
     private static final List<Class<?>> COLUMNS = List.of(
-            String.class, Long.class, Integer.class, Integer.class, String.class, Long.class, Long.class, Long.class, byte[].class, byte[].class);
+            String.class,
+            Long.class,
+            Integer.class,
+            Integer.class,
+            String.class,
+            Long.class,
+            Long.class,
+            Long.class,
+            byte[].class,
+            byte[].class);
 
     /** Without the two counters. */
     private static final List<Class<?>> TASK_COLUMNS =
@@ -107,8 +117,8 @@ final class ConflictClauseDialect implements JobDialect {
 
     /** Of two rows with one key, the first is inserted. */
     private long[] insertAll(Session session, List<@Nullable Object[]> rows) throws SQLException {
-        Set<String> inserted = new HashSet<>(
-                session.query(insertAll, row -> row.require(0, String.class), columns(rows, COLUMNS)));
+        Set<String> inserted =
+                new HashSet<>(session.query(insertAll, row -> row.require(0, String.class), columns(rows, COLUMNS)));
         return rows.stream()
                 .mapToLong(row -> inserted.remove((String) row[0]) ? 1 : 0)
                 .toArray();

@@ -12,7 +12,10 @@ import org.jspecify.annotations.Nullable;
  * @param parameters are computed at the execution, so that the data of a job are not copied while it waits
  * @param combined null if equal statements can only be sent one after the other
  */
-public record Update(String sql, Supplier<@Nullable Object[]> parameters, @Nullable Combined combined) {
+public record Update(
+        String sql,
+        Supplier<@Nullable Object[]> parameters,
+        @Nullable Combined combined) {
 
     /** One statement that does the work of several equal ones. It needs no transaction, which saves the round trip of the commit. */
     public interface Combined {

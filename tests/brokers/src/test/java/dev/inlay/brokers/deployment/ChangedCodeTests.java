@@ -32,9 +32,11 @@ class ChangedCodeTests {
 
             Instance next = fleet.start(Version.NEW);
             List<ContractChange> prediction = ContractComparison.compare(old.contract(), next.contract());
-            List<Item> ofNewBesideOld = fleet.store(next, Case.ALL.stream()
-                    .filter(each -> each.kind().isWrittenByCaller())
-                    .toList());
+            List<Item> ofNewBesideOld = fleet.store(
+                    next,
+                    Case.ALL.stream()
+                            .filter(each -> each.kind().isWrittenByCaller())
+                            .toList());
             fleet.release(forBoth);
             fleet.release(ofNewBesideOld);
             awaitRouted(fleet, forBoth);

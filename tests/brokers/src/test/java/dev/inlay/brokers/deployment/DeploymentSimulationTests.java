@@ -81,7 +81,8 @@ class DeploymentSimulationTests {
     private void work(Fleet fleet, List<Case> cases) {
         // With a source of its own, because the number of accepted items depends on the machine's speed.
         Random choice = new Random(random.nextLong());
-        fleet.release(fleet.accepted().stream().filter(item -> choice.nextBoolean()).toList());
+        fleet.release(
+                fleet.accepted().stream().filter(item -> choice.nextBoolean()).toList());
         for (Instance creator : fleet.running()) {
             List<Item> tasks = fleet.order(creator, cases, EnumSet.allOf(Version.class)).stream()
                     .filter(item -> item.of().kind() == StoredKind.TASK_FIELD)

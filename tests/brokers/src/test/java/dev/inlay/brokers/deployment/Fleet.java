@@ -91,16 +91,32 @@ final class Fleet implements AutoCloseable {
         String constants = "enum Method { CARD" + (version == Version.OLD ? "" : ", WALLET") + " }\n";
         Path source = Files.writeString(
                 folder.resolve("Main.java"),
-                HEAD + constants + cases.stream().map(each -> each.source(version)).collect(Collectors.joining("\n")));
+                HEAD
+                        + constants
+                        + cases.stream().map(each -> each.source(version)).collect(Collectors.joining("\n")));
         assertThat(ToolProvider.getSystemJavaCompiler()
-                        .run(null, null, null, "-proc:none", "-parameters", "-g", "-d", folder.toString(), source.toString()))
+                        .run(
+                                null,
+                                null,
+                                null,
+                                "-proc:none",
+                                "-parameters",
+                                "-g",
+                                "-d",
+                                folder.toString(),
+                                source.toString()))
                 .isZero();
     }
 
     Instance start(Version version, String... properties) {
         int number = all.size();
         List<String> command = new ArrayList<>(ChildProcess.javaCommand(
-                List.of("-XX:TieredStopAtLevel=1", "-XX:+UseSerialGC", "-Xmx384m", "-Dinstance=" + number, "-Dreplays=" + (version == Version.CURED)),
+                List.of(
+                        "-XX:TieredStopAtLevel=1",
+                        "-XX:+UseSerialGC",
+                        "-Xmx384m",
+                        "-Dinstance=" + number,
+                        "-Dreplays=" + (version == Version.CURED)),
                 "shop.Main",
                 "--spring.application.name=shop",
                 "--spring.main.web-application-type=none",
@@ -186,8 +202,8 @@ final class Fleet implements AutoCloseable {
 
     /** Lets any instance read them. */
     void release(List<Item> stored) {
-        stored.forEach(item ->
-                sql.update("update items set state = 'releasing' where id = ? and state = 'held'", item.id()));
+        stored.forEach(
+                item -> sql.update("update items set state = 'releasing' where id = ? and state = 'held'", item.id()));
     }
 
     /** All that have run so far, each time. */
@@ -208,16 +224,17 @@ final class Fleet implements AutoCloseable {
     }
 
     void awaitNone(String problem, Supplier<List<Item>> remaining) {
-        await().atMost(LIMIT)
-                .pollInterval(Duration.ofMillis(500))
-                .untilAsserted(() -> assertThat(remaining.get()).as("items that " + problem).isEmpty());
+        await().atMost(LIMIT).pollInterval(Duration.ofMillis(500)).untilAsserted(() -> assertThat(remaining.get())
+                .as("items that " + problem)
+                .isEmpty());
     }
 
     @Override
     public void close() throws IOException {
         all.forEach(instance -> instance.process().handle().destroyForcibly());
         all.forEach(instance -> instance.process().lines().stream()
-                .filter(line -> line.matches(".* (WARN|ERROR) .*|> failed.*") && !line.matches(".*(not begun yet|has ended)"))
+                .filter(line ->
+                        line.matches(".* (WARN|ERROR) .*|> failed.*") && !line.matches(".*(not begun yet|has ended)"))
                 .distinct()
                 .limit(40)
                 .forEach(line -> System.out.println(instance.number() + " " + instance.version() + ": " + line)));

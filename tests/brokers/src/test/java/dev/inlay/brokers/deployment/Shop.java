@@ -63,7 +63,8 @@ public final class Shop {
             if (Boolean.getBoolean("replays")) {
                 replayDeadLetters();
             }
-            sql.queryForList(
+            sql
+                    .queryForList(
                             "select * from items where (token is null and creator = ?)"
                                     + " or (state = 'releasing' and id not in (select id from notes))",
                             Integer.getInteger("instance"))
@@ -80,7 +81,8 @@ public final class Shop {
         RawTopicClient topics = context.getBean(InlayRuntime.class).client(RawTopicClient.class);
         for (ContractEntry entry : contracts.entries()) {
             if (entry.kind() == WorkKind.LISTENER) {
-                topics.replay("pubsub", entry.name().substring("pubsub/".length())).block();
+                topics.replay("pubsub", entry.name().substring("pubsub/".length()))
+                        .block();
             }
         }
     }
@@ -133,12 +135,15 @@ public final class Shop {
                     .dontCatchUncaughtExceptions()
                     .pollInSameThread()
                     .pollInterval(Duration.ofMillis(500))
-                    .until(() -> sql().queryForObject("select state <> 'held' from items where id = ?", Boolean.class, id));
+                    .until(() ->
+                            sql().queryForObject("select state <> 'held' from items where id = ?", Boolean.class, id));
         }
 
         /** No API starts a reminder early. */
         public void makeDue(String id) {
-            if (sql().update("update inlay_cluster_jobs set due_at = 0 where job_key like ? and queue like '%scheduled'", "%" + id + "%")
+            if (sql().update(
+                                    "update inlay_cluster_jobs set due_at = 0 where job_key like ? and queue like '%scheduled'",
+                                    "%" + id + "%")
                     == 0) {
                 throw new IllegalStateException("its reminder is not scheduled");
             }

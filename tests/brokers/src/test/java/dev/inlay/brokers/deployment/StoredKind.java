@@ -55,27 +55,20 @@ enum StoredKind {
                 public void release(String id, String none) { makeDue(id); }
             }"""),
     WORKFLOW_FIELD(true, workflow("""
-            @Run public void run(String id, XValue value) { flow.await(() -> isReleased); desk.note(id, FIELDS); }""",
-            "", "w.run(id, new XValue(ARGUMENTS))", "")),
+            @Run public void run(String id, XValue value) { flow.await(() -> isReleased); desk.note(id, FIELDS); }""", "", "w.run(id, new XValue(ARGUMENTS))", "")),
     WORKFLOW_PARAMETERS(true, workflow("""
-            @Run public void run(String id, PARAMETERS) { flow.await(() -> isReleased); desk.note(id, NAMES); }""",
-            "", "w.run(id, ARGUMENTS)", "")),
+            @Run public void run(String id, PARAMETERS) { flow.await(() -> isReleased); desk.note(id, NAMES); }""", "", "w.run(id, ARGUMENTS)", "")),
     SIGNAL(true, workflow("""
             String paid;
             @Signal public void pay(PARAMETERS) { paid = NAMES; }
-            @Run public void run(String id) { flow.await(() -> isReleased); desk.note(id, paid); }""",
-            "", "w.run(id)", "workflows().signal(XFlow.class, id, w -> w.pay(ARGUMENTS));")),
+            @Run public void run(String id) { flow.await(() -> isReleased); desk.note(id, paid); }""", "", "w.run(id)", "workflows().signal(XFlow.class, id, w -> w.pay(ARGUMENTS));")),
     ACTIVITY_RESULT(false, workflow("""
-            @Run public void run(String id) { XValue value = desk.quote(); desk.quoted(id); flow.await(() -> isReleased); desk.note(id, FIELDS); }""",
-            """
+            @Run public void run(String id) { XValue value = desk.quote(); desk.quoted(id); flow.await(() -> isReleased); desk.note(id, FIELDS); }""", """
             public XValue quote() { return new XValue(ARGUMENTS); }
-            public void quoted(String id) { department.begin(id); }""",
-            "w.run(id)", "requireBegun(id);")),
+            public void quoted(String id) { department.begin(id); }""", "w.run(id)", "requireBegun(id);")),
     ACTIVITY_PARAMETERS(false, workflow("""
-            @Run public void run(String id) { desk.charge(id, ARGUMENTS); }""",
-            """
-            public void charge(String id, PARAMETERS) { department.begin(id); department.awaitRelease(id); department.note(id, NAMES); }""",
-            "w.run(id)", "requireBegun(id);"));
+            @Run public void run(String id) { desk.charge(id, ARGUMENTS); }""", """
+            public void charge(String id, PARAMETERS) { department.begin(id); department.awaitRelease(id); department.note(id, NAMES); }""", "w.run(id)", "requireBegun(id);"));
 
     private final boolean isWrittenByCaller;
     private final String source;

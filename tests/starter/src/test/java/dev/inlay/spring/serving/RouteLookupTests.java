@@ -172,11 +172,14 @@ class RouteLookupTests {
         "REACTIVE, true, controller function filter"
     })
     void onlyRoutesThatExistGetRequests(
-            WebApplicationType type, boolean hasFilter, String served, @TempDir Path home, CapturedOutput log) throws IOException {
+            WebApplicationType type, boolean hasFilter, String served, @TempDir Path home, CapturedOutput log)
+            throws IOException {
         Files.writeString(Files.createDirectories(home.resolve("files/dapr")).resolve("subscribe"), "[]");
-        String files = "--spring.web.resources.static-locations=" + home.resolve("files").toUri();
+        String files = "--spring.web.resources.static-locations="
+                + home.resolve("files").toUri();
         try (ApplicationLauncher launcher = new ApplicationLauncher(home)) {
-            ConfigurableApplicationContext shop = launcher.start(Shop.class, "shop", type, "--filter=" + hasFilter, files);
+            ConfigurableApplicationContext shop =
+                    launcher.start(Shop.class, "shop", type, "--filter=" + hasFilter, files);
             Seen seen = shop.getBean(Seen.class);
             AppChannel channel = shop.getBean(AppChannel.class);
             BlockingJobClient jobs = shop.getBean(JobClient.class).blocking();

@@ -75,9 +75,7 @@ class ContractFileTests {
     void aRenamedFieldFailsWithItsHarmAndItsCureUntilItIsAccepted() throws IOException {
         String earlier = earlier("  to: String", "  recipient: String");
 
-        assertThatThrownBy(this::check)
-                .isInstanceOf(AssertionError.class)
-                .hasMessageContaining("""
+        assertThatThrownBy(this::check).isInstanceOf(AssertionError.class).hasMessageContaining("""
                         task Mails.deliver
                           change: the field 'letters[].recipient' is gone, and the code has 'to' instead
                           harm:   stored work would run without its value, so with inlay.defaults=3 it waits

@@ -38,10 +38,13 @@ public final class ContractLifecycle implements SmartLifecycle, ApplicationListe
     @Override
     public void start() {
         running = true;
-        // An application may define the runtime itself, and a contract that is not published is no reason to fail the start.
+        // An application may define the runtime itself, and a contract that is not published is no reason to fail the
+        // start.
         Mono.defer(contracts::publish)
                 .doOnTerminate(published::tryEmitEmpty)
-                .subscribe(null, failure -> LOG.warn("The application's contract was not published: {}", failure.toString()));
+                .subscribe(
+                        null,
+                        failure -> LOG.warn("The application's contract was not published: {}", failure.toString()));
     }
 
     @Override

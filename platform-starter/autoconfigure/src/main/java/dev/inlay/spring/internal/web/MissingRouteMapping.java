@@ -42,7 +42,12 @@ public record MissingRouteMapping(ListableBeanFactory beans) implements HandlerM
                 .concatMap(mapping -> mapping.getHandler(exchange).onErrorComplete(MethodNotAllowedException.class))
                 // The handler for static resources matches every path.
                 .any(handler -> !(handler instanceof ResourceWebHandler files)
-                        || Routes.hasFile(files.getLocations(), exchange.getRequest().getPath().pathWithinApplication().value()))
+                        || Routes.hasFile(
+                                files.getLocations(),
+                                exchange.getRequest()
+                                        .getPath()
+                                        .pathWithinApplication()
+                                        .value()))
                 // The route is there, and the response says what is wrong with it.
                 .onErrorReturn(UnsupportedMediaTypeStatusException.class, true)
                 .onErrorReturn(NotAcceptableStatusException.class, true);

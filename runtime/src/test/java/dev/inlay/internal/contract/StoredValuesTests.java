@@ -227,7 +227,11 @@ class StoredValuesTests {
     enum Uninitializable {
         ONLY(Integer.parseInt("unset"));
 
-        Uninitializable(int setting) {}
+        final int setting;
+
+        Uninitializable(int setting) {
+            this.setting = setting;
+        }
     }
 
     @Test

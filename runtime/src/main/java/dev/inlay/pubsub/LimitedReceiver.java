@@ -1,5 +1,6 @@
 package dev.inlay.pubsub;
 
+import dev.inlay.internal.delivery.NotTakenException;
 import dev.inlay.pubsub.MessageBroker.MessageHandler;
 import dev.inlay.time.TimeSource;
 import java.time.Duration;
@@ -41,7 +42,7 @@ final class LimitedReceiver {
         AtomicLong left = new AtomicLong(limit);
         Mono<Void> stop = Mono.firstWithSignal(end.asMono(), idle()).cache();
         // Not before the end: the broker would redeliver the message, and count the attempts.
-        Mono<Void> leave = stop.then(Mono.error(() -> new IllegalStateException("it is left for later")));
+        Mono<Void> leave = stop.then(Mono.error(NotTakenException::new));
         MessageHandler limited = message -> Mono.defer(
                 () -> !isLater.test(message) && left.getAndDecrement() > 0 ? inOrder(handle(message, limit)) : leave);
         return limit == 0

@@ -7,6 +7,7 @@ import dev.inlay.internal.delivery.Backoff;
 import dev.inlay.internal.delivery.DeliveryEngine;
 import dev.inlay.internal.delivery.DeliverySettings;
 import dev.inlay.internal.delivery.EventSource;
+import dev.inlay.internal.delivery.NotTakenException;
 import dev.inlay.pubsub.MessageBroker.MessageHandler;
 import dev.inlay.pubsub.SubscribeRequest;
 import dev.inlay.time.Durations;
@@ -263,6 +264,10 @@ final class GroupReader implements EventSource<GroupReader.Item> {
 
     @Override
     public AfterFailure failed(Item item, Throwable error) {
+        if (error instanceof NotTakenException) {
+            // The end of the subscription releases the message at once.
+            return AfterFailure.RETRY;
+        }
         if (!(error instanceof RunTooLongException)) {
             item.progress().failure = error;
         }

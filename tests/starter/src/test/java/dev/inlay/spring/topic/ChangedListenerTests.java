@@ -162,6 +162,7 @@ class ChangedListenerTests {
 
             InlayRuntime runtime = start(launcher, Third.class).getBean(InlayRuntime.class);
             enqueue(runtime);
+            // Each replay requeues the dead letters of the other topics, and the next replay must still find them all.
             TOPICS.forEach(topic ->
                     runtime.client(RawTopicClient.class).replay("pubsub", topic).block(LIMIT));
 

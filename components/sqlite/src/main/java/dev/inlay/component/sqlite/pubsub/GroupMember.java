@@ -9,6 +9,7 @@ import dev.inlay.internal.delivery.AfterFailure;
 import dev.inlay.internal.delivery.DeliveryEngine;
 import dev.inlay.internal.delivery.DeliverySettings;
 import dev.inlay.internal.delivery.EventSource;
+import dev.inlay.internal.delivery.NotTakenException;
 import dev.inlay.internal.sql.Session;
 import dev.inlay.message.RandomIds;
 import dev.inlay.pubsub.SubscribeRequest;
@@ -173,6 +174,10 @@ final class GroupMember implements EventSource<StoredMessage> {
 
     @Override
     public AfterFailure failed(StoredMessage row, Throwable error) {
+        if (error instanceof NotTakenException) {
+            // The end of the subscription releases the message at once.
+            return AfterFailure.RETRY;
+        }
         if (row.key() != null || hasOwnBackoff) {
             return AfterFailure.RETRY_OR_POSTPONE;
         }

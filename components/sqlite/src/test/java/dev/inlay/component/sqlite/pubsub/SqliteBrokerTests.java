@@ -6,6 +6,7 @@ import static org.awaitility.Awaitility.await;
 
 import dev.inlay.component.sqlite.ShiftedClock;
 import dev.inlay.internal.delivery.HandBackException;
+import dev.inlay.internal.delivery.NotTakenException;
 import dev.inlay.pubsub.BrokerMessage;
 import dev.inlay.pubsub.MessageBroker;
 import dev.inlay.pubsub.SubscribeRequest;
@@ -25,6 +26,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import reactor.core.publisher.Mono;
+import reactor.core.publisher.Sinks;
 import reactor.test.scheduler.VirtualTimeScheduler;
 
 /** Several processes, each with a broker of its own on the same file. */
@@ -116,6 +118,28 @@ class SqliteBrokerTests {
 
         await().atMost(Calls.TIMEOUT).until(() -> received.size() == 2);
         assertThat(received).containsExactly("first", "second");
+    }
+
+    @Test
+    void aMessageThatAStoppingSubscriberDoesNotTakeGetsNoBackOff() {
+        MessageBroker broker = broker();
+        await(broker.createGroup("orders", ""));
+        await(broker.publish(message("older", Map.of())));
+        Sinks.Empty<Void> stop = Sinks.empty();
+        await(broker.subscribe(new SubscribeRequest("orders", "", Map.of(), 1, stop.asMono()), message -> {
+            stop.tryEmitEmpty();
+            return Mono.error(new NotTakenException());
+        }));
+
+        await(broker.publish(message("newer", Map.of())));
+        List<String> received = new CopyOnWriteArrayList<>();
+        Calls.nonBlocking(broker.subscribe(
+                        SubscribeRequest.of("orders"), message -> Mono.fromRunnable(() -> received.add(text(message)))))
+                .subscribe();
+
+        // The clock stands still, so a back-off would never end.
+        await().atMost(Calls.TIMEOUT).until(() -> received.size() == 2);
+        assertThat(received).containsExactlyInAnyOrder("older", "newer");
     }
 
     @Test

@@ -1,5 +1,6 @@
 package dev.inlay.job.internal.delivery;
 
+import dev.inlay.internal.schedule.Outcome;
 import dev.inlay.job.internal.trigger.JobKeys;
 import dev.inlay.job.internal.trigger.NameTable;
 import dev.inlay.job.internal.trigger.TaskNames;
@@ -133,10 +134,13 @@ final class MethodQueues {
         }
     }
 
-    void runEnded(String target) {
+    void runEnded(String target, Outcome outcome) {
         MethodQueue queue = queues.get(target);
         if (queue != null) {
-            queue.runEnded(time.nanoTime());
+            // A trigger that was handed back is no sign of short runs. If it widened the window, it would be claimed again at once.
+            if (outcome.kind() != Outcome.Kind.RETURNED) {
+                queue.runEnded(time.nanoTime());
+            }
             refill(target);
         }
     }

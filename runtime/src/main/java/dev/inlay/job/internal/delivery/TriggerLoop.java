@@ -354,7 +354,7 @@ public final class TriggerLoop {
             } else if (effect instanceof Effect.Finish finish) {
                 results.finish(finish.delivery(), finish.outcome());
                 names.ended(finish.delivery());
-                methods.runEnded(finish.delivery().trigger().target());
+                methods.runEnded(finish.delivery().trigger().target(), finish.outcome());
             } else if (effect instanceof Effect.Park park) {
                 // An application may connect during the write.
                 results.park(

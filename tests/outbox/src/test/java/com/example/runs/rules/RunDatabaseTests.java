@@ -158,10 +158,10 @@ class RunDatabaseTests {
     void aTransactionThatMayNotChangeTheJobsStillCommits(MySqlServer.Vendor vendor) {
         MySqlServer server = MySqlServer.shared(vendor);
         String database = server.createDatabase();
-        server.execute("CREATE USER clerk@'%' IDENTIFIED BY '" + MySqlServer.PASSWORD + "'");
-        server.execute("GRANT SELECT, INSERT, CREATE, ALTER, INDEX ON " + database + ".* TO clerk@'%'");
+        server.execute("CREATE USER inserter@'%' IDENTIFIED BY '" + MySqlServer.PASSWORD + "'");
+        server.execute("GRANT SELECT, INSERT, CREATE, ALTER, INDEX ON " + database + ".* TO inserter@'%'");
         String cluster = "inlay.cluster.metadata.connectionString=" + MySqlServer.dsn(server.port()) + database;
-        try (HikariDataSource own = Instance.pool(server.jdbcUrl(database).replace("user=shop", "user=clerk"), 4);
+        try (HikariDataSource own = Instance.pool(server.jdbcUrl(database).replace("user=shop", "user=inserter"), 4);
                 Instance app = Instance.start(Studio.class, Access.JDBC, own, home, "short=1s", cluster)) {
             Script writing = Script.of((id, run) -> app.notes().add(id, run));
 

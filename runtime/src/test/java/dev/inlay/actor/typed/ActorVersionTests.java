@@ -230,7 +230,7 @@ class ActorVersionTests {
 
         moveTo(First.class);
 
-        assertThat(call("add")).contains("the field 'cents'", "deploy the newer version");
+        assertThat(call("add")).contains("the field 'cents'", "complete the deployment");
         assertThat(stored()).isEqualTo("{\"cents\":5}");
     }
 

@@ -1,4 +1,27 @@
 # What this application stores and handles. TestContract.assertCompatible writes this file, and compares the code with it.
+actor Auction: {}
+actor Cart: {}
+actor Offer: {}
+actor-state Auction/state:
+  value: Integer
+actor-state Cart/state:
+  value:
+    fields:
+      items:
+        list:
+          fields:
+            name: String
+            price: int
+actor-state Offer/state:
+  value:
+    fields:
+      items:
+        list:
+          fields:
+            name: String
+            price: int
+actor-state Offer/total:
+  value: Integer
 job expire-*:
   value:
     fields:
@@ -8,6 +31,33 @@ job overdue-*:
     fields:
       amount: int
       id: String
+listener pubsub/orders:
+  value:
+    fields:
+      amount: int
+      product: String
+listener pubsub/payments:
+  value:
+    fields:
+      cents: int
+      order: String
+listener pubsub/payments if event.type == "refused":
+  value:
+    fields:
+      cents: int
+      order: String
+listener pubsub/refunds: {}
+listener pubsub/visits:
+  value:
+    fields:
+      page: String
+reminder Cart/expire: {}
+reminder Offer/expire: {}
+reminder Offer/offer:
+  value:
+    fields:
+      name: String
+      price: int
 schedule Digests.send: {}
 schedule ReportJob.cleanUp: {}
 schedule report: {}

@@ -60,13 +60,15 @@ record StrandedJobs(JobScheduler scheduler, JobRegistry registry, DeclaredJobs d
 
     /** @param pattern that of a {@code @Job} method which is gone */
     Mono<Finding> jobsOf(String pattern) {
+        if (!hasInventory()) {
+            return Mono.empty();
+        }
         String prefix = pattern.endsWith("*") ? pattern.substring(0, pattern.length() - 1) : "";
         Flux<String> stored = pattern.endsWith("*")
                 ? names(JobTarget.APPLICATION, prefix, prefix, Finding.MAX_COUNT)
                         .flatMapIterable(names -> names)
                 : scheduler
                         .get(new JobKey(JobTarget.APPLICATION, pattern))
-                        .filter(job -> hasInventory())
                         .map(job -> pattern)
                         .flux();
         return stored.filter(name -> registry.handlerOf(name) == null && !isInternal(name))

@@ -3,7 +3,6 @@ package dev.inlay.actor.typed;
 import dev.inlay.internal.kotlin.KotlinMethods;
 import java.lang.reflect.Method;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -49,7 +48,7 @@ final class MethodNames {
     @Nullable String add(String name, @Nullable Method namesake, List<String> formerNames) {
         List<String> names = new ArrayList<>(List.of(name));
         names.addAll(formerNames);
-        if (namesake != null && isKotlin(namesake)) {
+        if (namesake != null && KotlinMethods.isKotlin(namesake)) {
             names.add(namesake.getName());
             ofKotlin.add(name);
             if (namesake.getName().startsWith(name + "-")) {
@@ -64,11 +63,6 @@ final class MethodNames {
             }
         }
         return null;
-    }
-
-    private static boolean isKotlin(Method method) {
-        return Arrays.stream(method.getDeclaringClass().getDeclaredAnnotations())
-                .anyMatch(annotation -> annotation.annotationType().getName().equals("kotlin.Metadata"));
     }
 
     /** The current name for any name; null if no method has it. */

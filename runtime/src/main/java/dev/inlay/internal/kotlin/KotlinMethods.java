@@ -42,14 +42,27 @@ public final class KotlinMethods {
         return isInMetadata(method.getDeclaringClass(), withoutModule) ? withoutModule : compiled;
     }
 
+    /** Whether the Kotlin compiler has written the class that declares the method. */
+    public static boolean isKotlin(Method method) {
+        for (Annotation annotation : method.getDeclaringClass().getDeclaredAnnotations()) {
+            if (isMetadata(annotation)) {
+                return true;
+            }
+        }
+        return false;
+    }
+
+    private static boolean isMetadata(Annotation annotation) {
+        return annotation.annotationType().getName().equals("kotlin.Metadata");
+    }
+
     /** Also looks at the supertypes, because the method may be that of a proxy. */
     private static boolean isInMetadata(@Nullable Class<?> type, String name) {
         if (type == null) {
             return false;
         }
         for (Annotation annotation : type.getDeclaredAnnotations()) {
-            if (annotation.annotationType().getName().equals("kotlin.Metadata")
-                    && names(annotation).contains(name)) {
+            if (isMetadata(annotation) && names(annotation).contains(name)) {
                 return true;
             }
         }

@@ -2,6 +2,7 @@ package dev.inlay.workflow.internal.typed;
 
 import dev.inlay.internal.call.AnnotationReader;
 import dev.inlay.internal.delivery.Backoff;
+import dev.inlay.internal.kotlin.KotlinMethods;
 import dev.inlay.workflow.Activities;
 import dev.inlay.workflow.Activity;
 import dev.inlay.workflow.ActivityOptions;
@@ -92,7 +93,7 @@ record ActivityMethod(
             Class<?> declaration, Activities activities, Method method, String inSource, boolean writesMangling) {
         Activity own = method.getAnnotation(Activity.class);
         List<String> former = new ArrayList<>(own == null ? List.of() : List.of(own.formerNames()));
-        boolean isKotlin = StoredName.isKotlin(method);
+        boolean isKotlin = KotlinMethods.isKotlin(method);
         if (own != null && !own.value().isEmpty()) {
             return new StoredName(own.value(), own.value(), List.copyOf(former), isKotlin);
         }

@@ -32,11 +32,6 @@ record StoredName(String written, String declared, List<String> former, boolean 
         return isAmbiguous ? method.getName() : name;
     }
 
-    static boolean isKotlin(Method method) {
-        return Stream.of(method.getDeclaringClass().getDeclaredAnnotations())
-                .anyMatch(each -> each.annotationType().getName().equals("kotlin.Metadata"));
-    }
-
     /** Without repetitions. */
     List<String> all() {
         return Stream.concat(Stream.of(written, declared), former.stream())

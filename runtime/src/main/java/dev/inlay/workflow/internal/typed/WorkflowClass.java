@@ -2,6 +2,7 @@ package dev.inlay.workflow.internal.typed;
 
 import dev.inlay.internal.call.AnnotationReader;
 import dev.inlay.internal.call.ReturnStyle;
+import dev.inlay.internal.kotlin.KotlinMethods;
 import dev.inlay.workflow.InvalidWorkflowException;
 import dev.inlay.workflow.Query;
 import dev.inlay.workflow.Run;
@@ -111,7 +112,7 @@ final class WorkflowClass {
                 given.isEmpty() && writesMangling ? method.getName() : declared,
                 declared,
                 former,
-                StoredName.isKotlin(method));
+                KotlinMethods.isKotlin(method));
     }
 
     /** One of its names that is reserved, or that another method has; null if there is none. */

@@ -7,7 +7,6 @@ import dev.inlay.codec.TypedValue;
 import dev.inlay.error.JobError;
 import dev.inlay.internal.failure.CallerErrors;
 import dev.inlay.job.internal.DeclaredJobs;
-import dev.inlay.job.internal.DormantSchedules;
 import dev.inlay.job.internal.run.DataTypes;
 import dev.inlay.job.internal.run.JobDefinition;
 import dev.inlay.job.internal.run.JobRegistry;
@@ -151,8 +150,7 @@ record DefaultJobClient(RawJobClient jobs, JobScheduler scheduler, JobRegistry h
     public Flux<ScheduledJob> list() {
         return jobs.list()
                 .onErrorMap(error -> CallerErrors.explain(error, "list the jobs"))
-                .filter(job -> !job.key().name().equals(DeclaredJobs.REGISTRY)
-                        && !job.key().name().startsWith(DormantSchedules.PREFIX)
+                .filter(job -> !DeclaredJobs.isInternal(job.key().name())
                         && TaskNames.methodOf(job.key().name()) == null)
                 .map(this::scheduled);
     }

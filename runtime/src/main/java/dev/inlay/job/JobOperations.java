@@ -2,7 +2,6 @@ package dev.inlay.job;
 
 import dev.inlay.error.JobError;
 import dev.inlay.job.internal.DeclaredJobs;
-import dev.inlay.job.internal.DormantSchedules;
 import dev.inlay.job.internal.control.CancelRequest;
 import dev.inlay.job.internal.control.ControlCall;
 import dev.inlay.job.internal.control.RunQuery;
@@ -50,7 +49,7 @@ record JobOperations(JobRegistry registry) {
     }
 
     Mono<Boolean> runNow(String name) {
-        return isInternal(name)
+        return DeclaredJobs.isInternal(name)
                 ? Mono.just(false)
                 : explained(
                         "run",
@@ -62,7 +61,7 @@ record JobOperations(JobRegistry registry) {
 
     /** The second report stops a run of this instance at once. */
     Mono<Boolean> cancel(String name) {
-        return isInternal(name)
+        return DeclaredJobs.isInternal(name)
                 ? Mono.just(false)
                 : explained(
                         "cancel",
@@ -76,10 +75,6 @@ record JobOperations(JobRegistry registry) {
                                                         each, registry.methodNameOf(each), registry.history())))
                                 .any(found -> found)
                                 .delayUntil(done -> registry.report()));
-    }
-
-    private static boolean isInternal(String name) {
-        return name.equals(DeclaredJobs.REGISTRY) || name.startsWith(DormantSchedules.PREFIX);
     }
 
     Mono<JobStatus> status(String name) {

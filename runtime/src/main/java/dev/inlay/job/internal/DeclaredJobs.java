@@ -379,6 +379,11 @@ public final class DeclaredJobs {
         return new Job(key(name), schedule, null, null, null, JobData.NONE, null);
     }
 
+    /** Whether the job is the registry or a dormant schedule, which hold Inlay's own data and never run. */
+    public static boolean isInternal(String name) {
+        return name.equals(REGISTRY) || name.startsWith(DormantSchedules.PREFIX);
+    }
+
     static JobKey key(String name) {
         return new JobKey(JobTarget.APPLICATION, name);
     }

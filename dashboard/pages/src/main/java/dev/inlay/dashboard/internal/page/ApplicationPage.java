@@ -11,7 +11,6 @@ import dev.inlay.dashboard.internal.traffic.PolicyActivity;
 import dev.inlay.dashboard.internal.viewer.Viewer;
 import dev.inlay.internal.actor.InternalActorTypes;
 import dev.inlay.job.internal.DeclaredJobs;
-import dev.inlay.job.internal.DormantSchedules;
 import dev.inlay.time.TimeSource;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -183,8 +182,7 @@ final class ApplicationPage {
     private List<ScheduledJob> jobs(JsonNode answer) {
         List<ScheduledJob> jobs = new ArrayList<>();
         answer.path("jobs").forEach(job -> jobs.add(ScheduledJob.read(job, time.now())));
-        jobs.removeIf(
-                job -> job.name().equals(DeclaredJobs.REGISTRY) || job.name().startsWith(DormantSchedules.PREFIX));
+        jobs.removeIf(job -> DeclaredJobs.isInternal(job.name()));
         return jobs;
     }
 

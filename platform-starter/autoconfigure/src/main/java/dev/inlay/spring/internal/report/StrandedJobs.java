@@ -4,7 +4,6 @@ import dev.inlay.internal.contract.Contracts;
 import dev.inlay.internal.contract.WorkKind;
 import dev.inlay.job.internal.DeclaredJobs;
 import dev.inlay.job.internal.DormantSchedule;
-import dev.inlay.job.internal.DormantSchedules;
 import dev.inlay.job.internal.control.JobInventory;
 import dev.inlay.job.internal.run.JobRegistry;
 import dev.inlay.job.internal.trigger.TaskNames;
@@ -84,9 +83,7 @@ record StrandedJobs(JobScheduler scheduler, JobRegistry registry, DeclaredJobs d
     }
 
     private static boolean isInternal(String name) {
-        return name.equals(DeclaredJobs.REGISTRY)
-                || name.startsWith(DormantSchedules.PREFIX)
-                || name.startsWith(TaskNames.PREFIX);
+        return DeclaredJobs.isInternal(name) || name.startsWith(TaskNames.PREFIX);
     }
 
     /** Those that have missed a due time. */

@@ -6,7 +6,6 @@ import dev.inlay.pubsub.BrokerMessage;
 import dev.inlay.pubsub.Subscription;
 import dev.inlay.pubsub.internal.Backlogs;
 import dev.inlay.pubsub.internal.sql.SqlBroker;
-import java.util.Arrays;
 import reactor.core.publisher.Flux;
 import reactor.core.publisher.Mono;
 
@@ -27,15 +26,13 @@ record EventCopy(
 
     private Mono<Void> copy(String topic, String group, MoveCounts.Kind kind) {
         Flux<Backlogs.Waiting> waiting = source.waiting(topic, group).filter(each -> isOwn(each.message(), group));
-        Flux<Backlogs.Waiting> missing = lastCopy(topic, group)
-                .filterWhen(last -> waiting.any(each -> isSame(each.message(), last)))
-                .map(last -> waiting.skipUntil(each -> {
-                            counts.add(kind, 1);
-                            return isSame(each.message(), last);
-                        })
-                        .skip(1))
-                .defaultIfEmpty(waiting)
-                .flatMapMany(rest -> rest);
+        Flux<Backlogs.Waiting> missing = EarlierCopies.among(
+                        isResumed ? target.peek(topic, group, Integer.MAX_VALUE) : Flux.empty())
+                .flatMapMany(copies -> waiting.filter(each -> {
+                    boolean isCopied = copies.claim(each.message());
+                    counts.add(kind, isCopied ? 1 : 0);
+                    return !isCopied;
+                }));
         // Also if nothing waits, so that the group misses no event of an application that has moved earlier.
         return target.createGroup(topic, group)
                 .thenMany(Batches.of(missing, each -> each.message().data().length))
@@ -47,23 +44,9 @@ record EventCopy(
                 .then();
     }
 
-    /** Nobody has taken messages of the group since an earlier attempt, so its last one shows where that has ended. */
-    private Mono<BrokerMessage> lastCopy(String topic, String group) {
-        return isResumed
-                ? target.peek(topic, group, Integer.MAX_VALUE)
-                        .filter(message -> isOwn(message, group))
-                        .reduce((earlier, later) -> later)
-                : Mono.empty();
-    }
-
     /** Applications share the group of dead letters. */
     private boolean isOwn(BrokerMessage message, String group) {
         String owner = message.metadata().get(DeadLetterMetadata.APP_ID);
         return group.equals(OWN_GROUP) || owner == null || owner.equals(DeadLetterMetadata.escaped(app.appId()));
-    }
-
-    /** The id of an event is in its data or its metadata. */
-    private static boolean isSame(BrokerMessage one, BrokerMessage other) {
-        return Arrays.equals(one.data(), other.data()) && one.metadata().equals(other.metadata());
     }
 }

@@ -480,6 +480,43 @@ class DataMoveTests {
     }
 
     @Test
+    void aResumedMoveDoublesNoEventOfATopicThatIsInTheFileAndInRedis() {
+        Database database = Server.POSTGRESQL.create();
+        leaveEvents(Source.REDIS, 0, 2);
+        leaveEvents(Source.REDIS_ONLY, 2, 5);
+        start(database.cluster(), "shop.listens=false").close();
+        database.jdbc().execute("alter table inlay_pubsub_messages add constraint full_disk check (id <= 3)");
+        assertThatThrownBy(() -> move(Source.REDIS, database)).hasStackTraceContaining("full_disk");
+        assertThat(database.count("inlay_pubsub_messages")).isEqualTo(3);
+        database.jdbc().execute("alter table inlay_pubsub_messages drop constraint full_disk");
+
+        move(Source.REDIS, database, "shop.listens=false").close();
+
+        assertThat(database.count("inlay_pubsub_messages")).isEqualTo(5);
+        assertEventsArrive(database, 5);
+    }
+
+    /** Each is so large that it is copied in a transaction of its own. */
+    private void leaveEvents(Source source, int first, int end) {
+        start(source.properties()).close();
+        try (Shop former = start(source.properties(), "shop.listens=false")) {
+            for (int n = first; n < end; n++) {
+                Map<String, Object> event = Map.of("number", n, "text", "x".repeat(200_000));
+                former.events().publish("pubsub", "orders", event, PublishOptions.DEFAULT.withKey("ann"));
+            }
+        }
+    }
+
+    private void assertEventsArrive(Database database, int count) {
+        Shop member = start(database.cluster());
+        try (member) {
+            await().atMost(LIMIT).until(() -> database.count("inlay_pubsub_messages") == 0);
+        }
+        assertThat(runs("event"))
+                .isEqualTo(IntStream.range(0, count).mapToObj(n -> "event " + n).toList());
+    }
+
+    @Test
     void anInstanceWithoutTheFileWaitsForTheOneThatHasIt(@TempDir Path otherHome, CapturedOutput output) {
         Database database = Server.POSTGRESQL.create();
         Path file = home.resolve("own.db");

@@ -10,8 +10,6 @@ import java.io.File;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
-import java.util.ArrayList;
-import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
@@ -55,34 +53,31 @@ record FormerStores(
                 file.toString(),
                 hasState ? stateStore("state.sqlite", Map.of("connectionString", SqliteFiles.readOnly(file))) : null,
                 null,
-                brokerInFile(),
+                null,
+                eventFile(),
                 hasState ? ofState : null);
     }
 
     /** Also for a former cluster in Redis. Outside of Kubernetes, a single instance had its events in the file. */
     MoveSource inRedis() {
-        List<ComponentManifest> brokers = new ArrayList<>(brokerInFile());
-        if (hasEvents) {
-            brokers.add(manifest(RuntimePropertiesMapper.DEFAULT_BROKER, "pubsub.redis", Map.of()));
-        }
         Map<String, String> ofCluster = caseless(properties.cluster().metadata());
         ofCluster.keySet().removeIf(field -> !field.equalsIgnoreCase("keyPrefix"));
         return new MoveSource(
                 "the application's Redis",
                 hasState ? stateStore("state.redis", Map.of()) : null,
                 hasState ? manifest("former-cluster", "cluster.redis", ofCluster) : null,
-                brokers,
+                hasEvents ? manifest(RuntimePropertiesMapper.DEFAULT_BROKER, "pubsub.redis", Map.of()) : null,
+                eventFile(),
                 null);
     }
 
-    private List<ComponentManifest> brokerInFile() {
+    private MoveSource.@Nullable EventFile eventFile() {
         Path file = mapper.eventFile();
-        return hasEvents && Files.exists(file)
-                ? List.of(manifest(
-                        RuntimePropertiesMapper.DEFAULT_BROKER,
-                        "pubsub.sqlite",
-                        Map.of("connectionString", SqliteFiles.readOnly(file))))
-                : List.of();
+        ComponentManifest broker = manifest(
+                RuntimePropertiesMapper.DEFAULT_BROKER,
+                "pubsub.sqlite",
+                Map.of("connectionString", SqliteFiles.readOnly(file)));
+        return hasEvents ? new MoveSource.EventFile(file.toString(), broker, changed(file)) : null;
     }
 
     private ComponentManifest stateStore(String type, Map<String, String> own) {

@@ -2,6 +2,7 @@ package dev.inlay.cluster.internal.move;
 
 import dev.inlay.cluster.internal.ClusterStore;
 import dev.inlay.cluster.internal.move.MoveRecord.Phase;
+import dev.inlay.cluster.internal.move.MoveSource.EventFile;
 import dev.inlay.component.AppIdentity;
 import dev.inlay.component.ComponentInitException;
 import dev.inlay.component.ComponentManifest;
@@ -12,6 +13,7 @@ import dev.inlay.time.TimeSource;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
+import java.util.Objects;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Function;
@@ -21,7 +23,8 @@ import reactor.core.publisher.Mono;
 
 /**
  * Moves the data of an application into its cluster, once, before the runtime of an instance starts. Of the instances that start with the
- * same plan, one makes a {@link MoveAttempt}. The others wait, and take over if it dies.
+ * same plan, one makes a {@link MoveAttempt}. The others wait, and take over if it dies. The file with the events may be on
+ * another host than that instance, so its events can follow when the move has ended.
  */
 public final class DataMove {
 
@@ -35,6 +38,7 @@ public final class DataMove {
     private final MoveSource source;
     private final AppIdentity app;
     private final MoveComponents components;
+    private final FormerBrokers brokers;
     private final TimeSource time;
     private final AtomicBoolean hasLoggedWait = new AtomicBoolean();
     private final AtomicLong idlePolls = new AtomicLong();
@@ -49,6 +53,7 @@ public final class DataMove {
         this.source = plan.source();
         this.app = app;
         this.components = new MoveComponents(registries);
+        this.brokers = new FormerBrokers(plan, app, components);
         this.time = time;
     }
 
@@ -78,19 +83,43 @@ public final class DataMove {
             if (last.phase() != Phase.MOVED) {
                 return move.apply(last);
             }
-            boolean isOther = !source.isMissing() && !last.source().equals(source.name());
-            Instant end = Instant.ofEpochMilli(last.ended());
-            if (isOther || source.hasChangedAfter(end)) {
-                LOG.warn(
-                        "What has been written to {} is not in the cluster: an application moves once, and this one has moved from {} at {}",
-                        source.name(),
-                        last.source(),
-                        end);
-            } else {
-                LOG.info("The data from {} is in the cluster, and is not moved again", last.source());
-            }
-            return Mono.just(true);
+            return hasUnreadEvents(last).flatMap(hasUnread -> {
+                if (hasUnread && last.eventFile() == 0) {
+                    return move.apply(last);
+                }
+                logMoved(last, hasUnread);
+                return Mono.just(true);
+            });
         });
+    }
+
+    private Mono<Boolean> hasUnreadEvents(MoveRecord last) {
+        EventFile file = source.events();
+        return file == null || file.version() == last.eventFile()
+                ? Mono.just(false)
+                : brokers.fileWithMessages().hasElement();
+    }
+
+    private void logMoved(MoveRecord last, boolean hasUnreadEvents) {
+        boolean isOther = !source.isMissing()
+                && !source.isOnlyEventFile()
+                && !last.source().equals(source.name());
+        Instant end = Instant.ofEpochMilli(last.ended());
+        if (hasUnreadEvents) {
+            LOG.warn(
+                    "Events that wait in {} may not be in the cluster: an application moves the events of one file once, and this file"
+                            + " is another one, or has changed since",
+                    Objects.requireNonNull(source.events()).name());
+        }
+        if (isOther || source.hasChangedAfter(end)) {
+            LOG.warn(
+                    "What has been written to {} is not in the cluster: an application moves once, and this one has moved from {} at {}",
+                    source.name(),
+                    last.source(),
+                    end);
+        } else if (!hasUnreadEvents) {
+            LOG.info("The data from {} is in the cluster, and is not moved again", last.source());
+        }
     }
 
     private void logWait() {
@@ -101,18 +130,39 @@ public final class DataMove {
 
     /** Empty if it is left to another instance. */
     private Mono<Boolean> move(ClusterStore cluster, MoveRecordStore records, MoveLock lock, MoveRecord last) {
-        if (source.isMissing()) {
-            return POLL_INTERVAL.multipliedBy(idlePolls.incrementAndGet()).compareTo(plan.patience()) < 0
-                    ? Mono.empty()
-                    : Mono.error(new MoveException(
-                            "This instance does not have " + source.name() + ", and no other instance is moving it.",
-                            "Start where that file is, or name it in inlay.state.path. If there is nothing to move, remove"
-                                    + " inlay.cluster.move-from."));
+        EventFile events = source.events();
+        Mono<Void> work;
+        if (last.phase() == Phase.MOVED) {
+            work = moveEventsOfFile(Objects.requireNonNull(events), records, lock, last);
+        } else if (source.isMissing()) {
+            return leaveToOwner(source.name(), "Start where that file is, or name it in inlay.state.path.");
+        } else if (events != null && events.changed() == null && (source.isOnlyEventFile() || last.eventFile() != 0)) {
+            return leaveToOwner(events.name(), "Start where that file is.");
+        } else {
+            work = new MoveAttempt(plan, app, cluster, components, records, lock, last, time).run();
         }
-        return new MoveAttempt(plan, app, cluster, components, records, lock, last, time)
-                .run()
-                .onErrorMap(DataMove::isUnexplained, this::explained)
-                .thenReturn(true);
+        return work.onErrorMap(DataMove::isUnexplained, this::explained).thenReturn(true);
+    }
+
+    private Mono<Boolean> leaveToOwner(String file, String cure) {
+        return POLL_INTERVAL.multipliedBy(idlePolls.incrementAndGet()).compareTo(plan.patience()) < 0
+                ? Mono.empty()
+                : Mono.error(new MoveException(
+                        "This instance does not have " + file + ", and no other instance is moving it.",
+                        cure + " If there is nothing to move, remove inlay.cluster.move-from."));
+    }
+
+    /** Members are running, so an event that one has handled before a crash of this instance is copied again. */
+    private Mono<Void> moveEventsOfFile(EventFile file, MoveRecordStore records, MoveLock lock, MoveRecord last) {
+        MoveCounts counts = new MoveCounts();
+        LOG.info("Moving the events from {}, which the instance that has moved the other data did not have", file.name());
+        return brokers.copyFile(true, lock, counts)
+                .then(records.write(last.withEventFile(file.version())))
+                .doOnNext(written -> {
+                    LOG.info("Moved the events from {} into the cluster, and left them there, too. {}", file.name(), counts.movedEvents());
+                    logMoved(written, false);
+                })
+                .then();
     }
 
     private static boolean isUnexplained(Throwable error) {

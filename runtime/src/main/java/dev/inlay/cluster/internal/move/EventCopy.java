@@ -9,11 +9,24 @@ import dev.inlay.pubsub.internal.sql.SqlBroker;
 import reactor.core.publisher.Flux;
 import reactor.core.publisher.Mono;
 
-/** Copies the events that wait for an application, and its dead letters, in their order. Other consumer groups get none of them. */
+/**
+ * Copies the events that wait for an application, and its dead letters, in their order. Other consumer groups get none of them.
+ *
+ * @param isResumed whether the cluster may have copies from an earlier attempt
+ */
 record EventCopy(
         Backlogs source, SqlBroker target, AppIdentity app, boolean isResumed, MoveLock lock, MoveCounts counts) {
 
     private static final String OWN_GROUP = "";
+
+    /** Whether there is anything to copy. */
+    static Mono<Boolean> hasMessages(Backlogs source, AppIdentity app) {
+        return Flux.just(OWN_GROUP, Subscription.DEAD_LETTER_GROUP)
+                .concatMap(group -> source.topics(group)
+                        .concatMap(topic -> source.waiting(topic, group))
+                        .filter(each -> isOwn(each.message(), group, app)))
+                .hasElements();
+    }
 
     Mono<Void> copy() {
         return copy(OWN_GROUP, MoveCounts.Kind.EVENTS)
@@ -25,7 +38,7 @@ record EventCopy(
     }
 
     private Mono<Void> copy(String topic, String group, MoveCounts.Kind kind) {
-        Flux<Backlogs.Waiting> waiting = source.waiting(topic, group).filter(each -> isOwn(each.message(), group));
+        Flux<Backlogs.Waiting> waiting = source.waiting(topic, group).filter(each -> isOwn(each.message(), group, app));
         Flux<Backlogs.Waiting> missing = EarlierCopies.among(
                         isResumed ? target.peek(topic, group, Integer.MAX_VALUE) : Flux.empty())
                 .flatMapMany(copies -> waiting.filter(each -> {
@@ -45,7 +58,7 @@ record EventCopy(
     }
 
     /** Applications share the group of dead letters. */
-    private boolean isOwn(BrokerMessage message, String group) {
+    private static boolean isOwn(BrokerMessage message, String group, AppIdentity app) {
         String owner = message.metadata().get(DeadLetterMetadata.APP_ID);
         return group.equals(OWN_GROUP) || owner == null || owner.equals(DeadLetterMetadata.escaped(app.appId()));
     }

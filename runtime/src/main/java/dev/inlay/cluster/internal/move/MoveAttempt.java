@@ -12,9 +12,6 @@ import dev.inlay.job.internal.move.SchedulerMoves;
 import dev.inlay.job.internal.store.JobExport;
 import dev.inlay.job.internal.store.JobStore;
 import dev.inlay.job.local.LocalJobScheduler;
-import dev.inlay.pubsub.MessageBroker;
-import dev.inlay.pubsub.internal.Backlogs;
-import dev.inlay.pubsub.internal.sql.SqlBroker;
 import dev.inlay.time.TimeSource;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -171,21 +168,18 @@ final class MoveAttempt {
     }
 
     private Mono<Void> finish(MoveRecord record) {
-        return copyEvents()
-                .then(Mono.defer(() -> records.write(record.moved(time.now()))))
+        FormerBrokers brokers = new FormerBrokers(plan, app, components);
+        boolean isResumed = last.mayHaveCopies();
+        return brokers.fileWithMessages()
+                .map(MoveSource.EventFile::version)
+                .defaultIfEmpty(0L)
+                // Before the copies, so that only an instance with the file resumes.
+                .flatMap(version -> records.write(record.withEventFile(version)))
+                .delayUntil(written ->
+                        brokers.copyFile(isResumed, lock, counts).then(brokers.copyServer(isResumed, lock, counts)))
+                .flatMap(written -> records.write(written.moved(time.now())))
                 .doOnNext(written -> logEnd())
                 .then();
-    }
-
-    private Mono<Void> copyEvents() {
-        if (source.brokers().isEmpty()) {
-            return Mono.empty();
-        }
-        return components.with(MessageBroker.class, plan.broker(), target -> Flux.fromIterable(source.brokers())
-                .concatMap(former -> components.with(MessageBroker.class, former, from -> new EventCopy(
-                                (Backlogs) from, (SqlBroker) target, app, last.mayHaveCopies(), lock, counts)
-                        .copy()))
-                .then());
     }
 
     private Disposable logProgress() {
@@ -199,6 +193,10 @@ final class MoveAttempt {
 
     private void logEnd() {
         LOG.info("Moved the data from {} into the cluster, and left it there, too. {}", source.name(), counts.moved());
+        MoveSource.EventFile events = source.events();
+        if (events != null && events.changed() == null) {
+            LOG.info("This instance does not have {}. An instance that has it moves its events when it starts", events.name());
+        }
         String skipped = counts.skipped();
         if (skipped != null) {
             LOG.warn(

@@ -54,7 +54,15 @@ final class MoveCounts {
     }
 
     synchronized String moved() {
-        return Stream.of(Kind.values())
+        return moved(Kind.values());
+    }
+
+    synchronized String movedEvents() {
+        return moved(Kind.EVENTS, Kind.DEAD_LETTERS);
+    }
+
+    private String moved(Kind... kinds) {
+        return Stream.of(kinds)
                 .map(kind -> kind.label + ": " + moved.getOrDefault(kind, 0L))
                 .collect(Collectors.joining("; "));
     }

@@ -9,13 +9,14 @@ import java.time.Instant;
  * @param fingerprint of the source's state when the copying began
  * @param existing the number of marks of {@link ExistingData}; negative until all are written
  * @param ended in milliseconds since 1970, rounded up; 0 until then
+ * @param eventFile the version of the file whose events are copied; 0 if no file had any
  */
-record MoveRecord(Phase phase, String source, String fingerprint, long existing, long ended) {
+record MoveRecord(Phase phase, String source, String fingerprint, long existing, long ended, long eventFile) {
 
     /** Documents of version 1 do not name it. */
     static final int VERSION = 1;
 
-    static final MoveRecord NONE = new MoveRecord(Phase.NONE, "", "", -1, 0);
+    static final MoveRecord NONE = new MoveRecord(Phase.NONE, "", "", -1, 0, 0);
 
     enum Phase {
         NONE,
@@ -30,14 +31,18 @@ record MoveRecord(Phase phase, String source, String fingerprint, long existing,
     }
 
     MoveRecord moving(String from) {
-        return new MoveRecord(Phase.MOVING, from, fingerprint, existing, 0);
+        return new MoveRecord(Phase.MOVING, from, fingerprint, existing, 0, eventFile);
     }
 
     MoveRecord copying(String ofSource, long marks) {
-        return new MoveRecord(phase, source, ofSource, marks, 0);
+        return new MoveRecord(phase, source, ofSource, marks, 0, eventFile);
     }
 
     MoveRecord moved(Instant end) {
-        return new MoveRecord(Phase.MOVED, source, fingerprint, existing, end.toEpochMilli() + 1);
+        return new MoveRecord(Phase.MOVED, source, fingerprint, existing, end.toEpochMilli() + 1, eventFile);
+    }
+
+    MoveRecord withEventFile(long version) {
+        return new MoveRecord(phase, source, fingerprint, existing, ended, version);
     }
 }

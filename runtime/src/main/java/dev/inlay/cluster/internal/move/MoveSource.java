@@ -2,7 +2,6 @@ package dev.inlay.cluster.internal.move;
 
 import dev.inlay.component.ComponentManifest;
 import java.time.Instant;
-import java.util.List;
 import org.jspecify.annotations.Nullable;
 import reactor.core.publisher.Mono;
 
@@ -12,14 +11,16 @@ import reactor.core.publisher.Mono;
  * @param name for messages
  * @param state null if the state stays where it is
  * @param cluster where a former cluster would have its members and jobs; null if there cannot have been one
- * @param brokers each implements {@link dev.inlay.pubsub.internal.Backlogs}
+ * @param broker one on a server, which implements {@link dev.inlay.pubsub.internal.Backlogs}; null for none
+ * @param events null if the events stay where they are
  * @param file the one that has the state; null for a server
  */
 public record MoveSource(
         String name,
         @Nullable ComponentManifest state,
         @Nullable ComponentManifest cluster,
-        List<ComponentManifest> brokers,
+        @Nullable ComponentManifest broker,
+        @Nullable EventFile events,
         @Nullable File file) {
 
     /**
@@ -30,8 +31,26 @@ public record MoveSource(
      */
     public record File(@Nullable Instant changed, Mono<Boolean> isOpen) {}
 
+    /**
+     * The local file of a broker.
+     *
+     * @param broker reads it, and implements {@link dev.inlay.pubsub.internal.Backlogs}
+     * @param changed null if this instance does not have the file
+     */
+    public record EventFile(String name, ComponentManifest broker, @Nullable Instant changed) {
+
+        /** Tells this file from that of another host, and from itself after a write; 0 if it is missing. */
+        long version() {
+            return changed == null ? 0 : Math.max(1, changed.toEpochMilli());
+        }
+    }
+
     boolean isMissing() {
         return file != null && file.changed() == null;
+    }
+
+    boolean isOnlyEventFile() {
+        return state == null && broker == null && events != null;
     }
 
     boolean hasChangedAfter(Instant time) {

@@ -40,7 +40,7 @@ public interface MessageStore {
     /** Stores messages for all groups of their topics. */
     Mono<Void> insert(List<NewMessage> messages);
 
-    /** Stores messages for one group of their topic, which has no members now. */
+    /** Stores messages for one group of their topic. Its members are not woken, and find them at their next poll. */
     Mono<Void> insert(int group, List<NewMessage> messages);
 
     /**

@@ -42,6 +42,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -77,6 +78,7 @@ class DataMoveTests {
     private static final Duration HOUR = Duration.ofHours(1);
     private static final TaskOptions LATER = TaskOptions.after(Duration.ofDays(1));
     private static final String RECORD = "move/default/shop";
+    private static final String STATE_IN_REDIS = "inlay.components.statestore.type=state.redis";
     private static final Executor NEW_THREAD = task -> new Thread(task).start();
     private static final AtomicInteger DATABASES = new AtomicInteger();
 
@@ -222,6 +224,10 @@ class DataMoveTests {
         return home.resolve(".inlay/state/shop.db");
     }
 
+    private Path eventFile() {
+        return home.resolve(".inlay/events.db");
+    }
+
     private static List<String> runs(String kind) {
         return RUNS.stream().filter(run -> run.startsWith(kind)).toList();
     }
@@ -229,7 +235,7 @@ class DataMoveTests {
     /** The content of the files and of the application's keys in Redis. */
     private Map<String, String> sources() throws IOException {
         Map<String, String> content = new TreeMap<>();
-        for (Path file : List.of(stateFile(), home.resolve(".inlay/events.db"))) {
+        for (Path file : List.of(stateFile(), eventFile())) {
             if (Files.exists(file)) {
                 content.put(file.toString(), Sha256.hex(new String(Files.readAllBytes(file), ISO_8859_1)));
             }
@@ -494,6 +500,54 @@ class DataMoveTests {
 
         assertThat(database.count("inlay_pubsub_messages")).isEqualTo(5);
         assertEventsArrive(database, 5);
+    }
+
+    @ParameterizedTest
+    @EnumSource(names = {"POSTGRESQL", "MARIADB"})
+    void theEventsInAFileFollowIfAnInstanceWithoutItHasMovedFromRedis(
+            Server server, @TempDir Path otherHome, CapturedOutput output) {
+        Database database = server.create();
+        leaveEvents(Source.REDIS, 0, 3);
+        ConfigurableApplicationContext other =
+                MovingShop.start(MovingShop.arguments(otherHome, database.moving(Source.REDIS)));
+        try (other) {
+            assertThat(output).contains("This instance does not have " + otherHome);
+
+            move(Source.REDIS, database, "shop.listens=false").close();
+            await().atMost(LIMIT).until(() -> RUNS.contains("event 2"));
+            move(Source.REDIS, database, "shop.listens=false").close();
+        }
+        assertEventsArrive(database, 3);
+        assertThat(output)
+                .containsOnlyOnce("waiting events: 3; dead letters: 0")
+                .doesNotContain("may not be in the cluster");
+
+        try (Shop former = start(Source.REDIS.properties(), "shop.listens=false")) {
+            former.events().publish("pubsub", "orders", new Placed(3));
+        }
+        move(Source.REDIS, database).close();
+        assertThat(output).contains(eventFile() + " may not be in the cluster");
+    }
+
+    @Test
+    void anInstanceWithoutTheFileNeitherBeginsAMoveOfItsEventsAloneNorResumesOne(@TempDir Path otherHome) {
+        Database database = Server.POSTGRESQL.create();
+        leaveEvents(Source.REDIS, 0, 2);
+        String lack = "This instance does not have " + otherHome.resolve(".inlay/events.db");
+        List<String> eventsAlone = new ArrayList<>(database.moving(Source.FILE));
+        eventsAlone.addAll(List.of(STATE_IN_REDIS, "inlay.cluster.init-timeout=5s"));
+        Source.REDIS.connection().forEach(eventsAlone::add);
+        assertThatThrownBy(() -> MovingShop.start(MovingShop.arguments(otherHome, eventsAlone)))
+                .hasStackTraceContaining(lack);
+
+        start(database.cluster(), "shop.listens=false").close();
+        database.jdbc().execute("alter table inlay_pubsub_messages add constraint full_disk check (id <= 1)");
+        assertThatThrownBy(() -> move(Source.REDIS, database)).hasStackTraceContaining("full_disk");
+        database.jdbc().execute("alter table inlay_pubsub_messages drop constraint full_disk");
+        List<String> resuming = new ArrayList<>(database.moving(Source.REDIS));
+        resuming.add("inlay.cluster.init-timeout=5s");
+        assertThatThrownBy(() -> MovingShop.start(MovingShop.arguments(otherHome, resuming)))
+                .hasStackTraceContaining(lack);
     }
 
     /** Each is so large that it is copied in a transaction of its own. */

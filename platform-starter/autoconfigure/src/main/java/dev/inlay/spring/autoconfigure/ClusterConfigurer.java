@@ -18,6 +18,8 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Locale;
 import java.util.Set;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 import org.springframework.boot.context.properties.source.InvalidConfigurationPropertyValueException;
 import org.springframework.boot.ssl.SslBundles;
 import org.springframework.context.ApplicationContext;
@@ -149,14 +151,7 @@ final class ClusterConfigurer {
 
     /** An actor that moves to another instance would not find its state there. */
     private void checkActorStore() {
-        String name = properties.state().defaultStore();
-        ComponentManifest store = configured.stream()
-                .filter(ClusterConfigurer::isActorStore)
-                .findFirst()
-                .or(() -> configured.stream()
-                        .filter(each -> each.name().equals(name))
-                        .findFirst())
-                .orElse(null);
+        ComponentManifest store = actorStore(configured);
         if (store == null && mapper.hasStatePath()) {
             throw invalid(
                     "inlay.state.path keeps the state of actors in a local file, which other instances cannot use. Set"
@@ -168,6 +163,15 @@ final class ClusterConfigurer {
                     + ", which other instances cannot use. Remove that component or make it a state."
                     + components.database() + "; its content is not copied.");
         }
+    }
+
+    private @Nullable ComponentManifest actorStore(List<ComponentManifest> among) {
+        String name = properties.state().defaultStore();
+        return among.stream()
+                .filter(ClusterConfigurer::isActorStore)
+                .findFirst()
+                .or(() -> among.stream().filter(each -> each.name().equals(name)).findFirst())
+                .orElse(null);
     }
 
     private static boolean isActorStore(ComponentManifest component) {
@@ -188,8 +192,26 @@ final class ClusterConfigurer {
             String inRedis = properties.state().defaultStore() + " (state.redis";
             boolean isStateInRedis = runtime.components().stream()
                     .anyMatch(status -> status.displayName().startsWith(inRedis));
-            new ClusterMove(from, formerStores(runtime), components, factories).run(hasRedis(), isStateInRedis);
+            new ClusterMove(from, formerStores(runtime), components, keptStore(), factories).run(hasRedis(), isStateInRedis);
         }
+    }
+
+    /** The configured store for actors, followed by the secret stores. Empty if it, or its secret store, is only declared in code. */
+    private List<ComponentManifest> keptStore() {
+        List<ComponentManifest> own = configured.stream()
+                .filter(each -> each.scopes().isEmpty() || each.scopes().contains(app.appId()))
+                .toList();
+        ComponentManifest store = actorStore(own);
+        if (store == null) {
+            return List.of();
+        }
+        if (store.secretStore().isEmpty()) {
+            return List.of(store);
+        }
+        return own.stream().anyMatch(each -> each.name().equals(store.secretStore()))
+                ? Stream.concat(Stream.of(store), own.stream().filter(ComponentManifest::isSecretStore))
+                        .toList()
+                : List.of();
     }
 
     /** Names the data in the stores that were the default before the cluster's took their place. */

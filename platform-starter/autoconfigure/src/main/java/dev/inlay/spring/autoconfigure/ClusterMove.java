@@ -20,9 +20,10 @@ import org.springframework.boot.context.properties.source.InvalidConfigurationPr
 /**
  * Applies {@code inlay.cluster.move-from}.
  *
+ * @param keptStore see {@link MovePlan}
  * @param factories those that are beans
  */
-record ClusterMove(Source from, FormerStores former, ClusterComponents components, List<ComponentFactory> factories) {
+record ClusterMove(Source from, FormerStores former, ClusterComponents components, List<ComponentManifest> keptStore, List<ComponentFactory> factories) {
 
     /**
      * Blocks until the data is in the cluster, so that no bean finds a part of it.
@@ -46,6 +47,7 @@ record ClusterMove(Source from, FormerStores former, ClusterComponents component
                 components.lockStore(),
                 components.stateStore(),
                 components.broker(),
+                keptStore,
                 settings.lease(),
                 settings.initTimeout());
         new DataMove(plan, former.app(), this::registry, TimeSource.system())

@@ -65,7 +65,7 @@ record FormerStores(
         return new MoveSource(
                 "the application's Redis",
                 hasState ? stateStore("state.redis", Map.of()) : null,
-                hasState ? manifest("former-cluster", "cluster.redis", ofCluster) : null,
+                manifest("former-cluster", "cluster.redis", ofCluster),
                 hasEvents ? manifest(RuntimePropertiesMapper.DEFAULT_BROKER, "pubsub.redis", Map.of()) : null,
                 eventFile(),
                 null);

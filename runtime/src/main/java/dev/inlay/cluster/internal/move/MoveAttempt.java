@@ -12,6 +12,7 @@ import dev.inlay.job.internal.move.SchedulerMoves;
 import dev.inlay.job.internal.store.JobExport;
 import dev.inlay.job.internal.store.JobStore;
 import dev.inlay.job.local.LocalJobScheduler;
+import dev.inlay.state.StateStore;
 import dev.inlay.time.TimeSource;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -73,12 +74,12 @@ final class MoveAttempt {
     Mono<Void> run() {
         ComponentManifest former = source.state();
         Mono<Void> move = former == null
-                ? begin().flatMap(record -> records.write(record.copying(record.fingerprint(), 0)))
+                ? requireNoFormerMembers().then(begin()).flatMap(record -> records.write(record.copying(record.fingerprint(), 0)))
                         .flatMap(this::finish)
                 : components.withState(plan.state(), target -> moveWithState(former, target));
         return refuseIf(running.hasMembers(cluster), MoveAttempt::membersRun)
                 .then(requireClosedFile())
-                .then(Mono.using(this::logProgress, logging -> move, Disposable::dispose));
+                .then(Mono.using(this::logProgress, logging -> requireUnusedKeptStore().then(move), Disposable::dispose));
     }
 
     private Mono<Void> moveWithState(ComponentManifest former, State target) {
@@ -209,6 +210,22 @@ final class MoveAttempt {
     private Mono<Void> requireClosedFile() {
         MoveSource.File file = source.file();
         return file == null ? Mono.empty() : refuseIf(file.isOpen(), this::formerInstanceRuns);
+    }
+
+    /** An instance shows itself in its store for actors and jobs, which need not be the one that moves. */
+    private Mono<Void> requireUnusedKeptStore() {
+        return plan.keptStore().isEmpty() || source.file() != null
+                ? Mono.empty()
+                : refuseIf(
+                        components.withFirst(StateStore.class, plan.keptStore(), running::answersProbe),
+                        this::formerInstanceRuns);
+    }
+
+    private Mono<Void> requireNoFormerMembers() {
+        ComponentManifest former = source.cluster();
+        return former == null
+                ? Mono.empty()
+                : refuseIf(components.with(ClusterStore.class, former, running::hasMembers), this::formerInstanceRuns);
     }
 
     private static Mono<Void> refuseIf(Mono<Boolean> condition, Supplier<MoveException> refusal) {

@@ -26,13 +26,18 @@ record MoveComponents(Function<List<ComponentManifest>, ComponentRegistry> regis
             StateStore store, ActorStore ofActors, @Nullable String owner) {}
 
     <C extends Component, T> Mono<T> with(Class<C> kind, ComponentManifest manifest, Function<C, Mono<T>> work) {
+        return withFirst(kind, List.of(manifest), work);
+    }
+
+    /** @param manifests the component, followed by those that it needs */
+    <C extends Component, T> Mono<T> withFirst(Class<C> kind, List<ComponentManifest> manifests, Function<C, Mono<T>> work) {
         return open(
-                manifest,
-                registry -> handle(registry, kind, manifest).whenReady().flatMap(work));
+                manifests,
+                registry -> handle(registry, kind, manifests.get(0)).whenReady().flatMap(work));
     }
 
     <T> Mono<T> withState(ComponentManifest manifest, Function<State, Mono<T>> work) {
-        return open(manifest, registry -> {
+        return open(List.of(manifest), registry -> {
             ComponentHandle<StateStore> handle = handle(registry, StateStore.class, manifest);
             ActorStore ofActors = new ActorStore(registry, manifest.name());
             return handle.whenReady()
@@ -40,9 +45,9 @@ record MoveComponents(Function<List<ComponentManifest>, ComponentRegistry> regis
         });
     }
 
-    private <T> Mono<T> open(ComponentManifest manifest, Function<ComponentRegistry, Mono<T>> work) {
+    private <T> Mono<T> open(List<ComponentManifest> manifests, Function<ComponentRegistry, Mono<T>> work) {
         return Mono.usingWhen(
-                Mono.fromSupplier(() -> registries.apply(List.of(manifest))).subscribeOn(Schedulers.boundedElastic()),
+                Mono.fromSupplier(() -> registries.apply(manifests)).subscribeOn(Schedulers.boundedElastic()),
                 registry -> registry.start().then(Mono.defer(() -> work.apply(registry))),
                 ComponentRegistry::close);
     }

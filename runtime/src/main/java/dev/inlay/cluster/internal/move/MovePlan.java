@@ -2,6 +2,7 @@ package dev.inlay.cluster.internal.move;
 
 import dev.inlay.component.ComponentManifest;
 import java.time.Duration;
+import java.util.List;
 
 /**
  * From where to where the data of an application is moved.
@@ -10,6 +11,7 @@ import java.time.Duration;
  * @param locks its lock store
  * @param state its state store, which is opened only if the source has one
  * @param broker its broker, likewise
+ * @param keptStore the store for actors and jobs that the application has configured, followed by its secret stores; empty for none
  * @param lease that of a member
  * @param patience how long an instance without the source waits for another one to begin
  */
@@ -19,5 +21,6 @@ public record MovePlan(
         ComponentManifest locks,
         ComponentManifest state,
         ComponentManifest broker,
+        List<ComponentManifest> keptStore,
         Duration lease,
         Duration patience) {}

@@ -359,6 +359,29 @@ class DataMoveTests {
         }
     }
 
+    @ParameterizedTest
+    @CsvSource({"REDIS, FILE", "REDIS_ONLY, REDIS", "CLUSTER_IN_REDIS, REDIS"})
+    void eventsAloneDoNotMoveWhileTheFormerInstanceRuns(Source source, Source from) {
+        Database database = Server.POSTGRESQL.create();
+        List<String> moving = Stream.concat(database.moving(from).stream(), source.connection())
+                .distinct()
+                .toList();
+        start(source.properties(), STATE_IN_REDIS).close();
+        try (Shop former = start(source.properties(), STATE_IN_REDIS, "shop.listens=false")) {
+            former.counter("c").add(5);
+            former.events().publish("pubsub", "orders", new Placed(0));
+
+            assertThatThrownBy(() -> start(moving.stream(), STATE_IN_REDIS).close())
+                    .hasStackTraceContaining("The former instance, or another program, is still using");
+
+            assertThat(database.count("inlay_cluster_documents")).isZero();
+        }
+        try (Shop member = start(moving.stream(), STATE_IN_REDIS)) {
+            await().atMost(LIMIT).until(() -> RUNS.contains("event 0"));
+            assertThat(member.counter("c").add(1)).isEqualTo(6);
+        }
+    }
+
     /** An instance without actors and jobs shows itself only by its writes. */
     @Test
     void aWriteToRedisDuringTheMoveFailsIt() {

@@ -8,6 +8,7 @@ import dev.inlay.state.ExpectedValue;
 import dev.inlay.state.StoreOperation;
 import dev.inlay.time.TimeSource;
 import io.lettuce.core.RedisCommandExecutionException;
+import io.lettuce.core.ScanArgs;
 import io.lettuce.core.output.IntegerOutput;
 import io.lettuce.core.output.ValueListOutput;
 import java.time.Duration;
@@ -19,6 +20,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.function.Function;
 import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
 import reactor.core.publisher.Flux;
 import reactor.core.publisher.Mono;
 import reactor.util.retry.Retry;
@@ -36,6 +38,7 @@ final class ClusterJournal {
     /** Half of it is how far the clocks of the nodes may differ. */
     private static final byte[] STAMPS_KEPT_SECONDS = ascii("3600");
 
+    private static final String SUFFIX = "inlay.journal";
     private static final byte[] ANY_STAMP = {};
     private static final int HEADER = 3;
     private static final int CONCURRENCY = 64;
@@ -61,7 +64,7 @@ final class ClusterJournal {
             TimeSource time) {
         this.link = link;
         this.fence = fence;
-        this.journal = beside(fence, "inlay.journal");
+        this.journal = beside(fence, SUFFIX);
         this.versions = versions;
         this.unfinished = unfinished;
         this.time = time;
@@ -74,6 +77,18 @@ final class ClusterJournal {
         }
         // The brace would end the hash tag, so take a number with the same slot.
         return SlotKeys.tag(PlannedTransaction.slotOf(key)) + key + suffix;
+    }
+
+    /** The fences that have a journal, of which SCAN may repeat some. A fence can expire before its journal is finished. */
+    static Flux<String> fences(RedisConnection link) {
+        return link.scan(ScanArgs.Builder.matches("{*}*" + SUFFIX).limit(KeyPattern.STEP))
+                .concatMapIterable(journal -> {
+                    String name = journal.substring(0, journal.length() - SUFFIX.length());
+                    int endOfTag = name.indexOf('}');
+                    return Stream.of(name.substring(1, endOfTag), name.substring(endOfTag + 1))
+                            .filter(fence -> beside(fence, SUFFIX).equals(journal))
+                            .toList();
+                });
     }
 
     /** @param expected values in the slot of the fence */

@@ -20,6 +20,7 @@ import dev.inlay.state.StoreSet;
 import dev.inlay.state.StoredValue;
 import dev.inlay.state.internal.ExpiryLookup;
 import dev.inlay.state.internal.IndexedStore;
+import dev.inlay.state.internal.JournaledStore;
 import dev.inlay.state.internal.ScannedStore;
 import dev.inlay.state.internal.WorkflowIndex;
 import io.lettuce.core.RedisCommandExecutionException;
@@ -56,7 +57,7 @@ import reactor.core.scheduler.Schedulers;
  * <p>Results arrive on the event loop of the connection ({@link RedisThreads}). Results of bulk calls and failures
  * without a connection may arrive on the subscribing thread.
  */
-final class RedisStateStore implements StateStore, IndexedStore, ScannedStore, ExpiryLookup {
+final class RedisStateStore implements StateStore, IndexedStore, ScannedStore, ExpiryLookup, JournaledStore {
 
     private static final byte[] DATA = "data".getBytes(StandardCharsets.US_ASCII);
     private static final byte[] VERSION = "version".getBytes(StandardCharsets.US_ASCII);
@@ -70,6 +71,8 @@ final class RedisStateStore implements StateStore, IndexedStore, ScannedStore, E
 
     /** A page of writes ends with the one that reaches this size. */
     static final int PAGE_BYTES = 4 << 20;
+
+    private static final int JOURNALS_AT_ONCE = 16;
 
     private final ComponentContext context;
     private final RedisConnectionSettings settings;
@@ -328,6 +331,23 @@ final class RedisStateStore implements StateStore, IndexedStore, ScannedStore, E
                                         .toList(),
                                 expected))
                 .onErrorMap(error -> failures.of(code, error));
+    }
+
+    @Override
+    public Mono<Void> finishTransactions(String prefix) {
+        Opened open = opened;
+        if (open == null) {
+            return Mono.error(failures.notOpen(StateError.TRANSACTION));
+        }
+        if (!isCluster()) {
+            return Mono.empty();
+        }
+        return ClusterJournal.fences(open.link())
+                .onErrorMap(error -> failures.of(StateError.TRANSACTION, error))
+                .filter(fence -> fence.startsWith(prefix))
+                // Each transaction first finishes its predecessor.
+                .flatMap(fence -> transactFenced(fence, List.of(), List.of()), JOURNALS_AT_ONCE)
+                .then();
     }
 
     /** In a cluster, a hash tag puts the key into the slot of the other one. */

@@ -24,8 +24,10 @@ import dev.inlay.scheduler.Job;
 import dev.inlay.scheduler.JobData;
 import dev.inlay.scheduler.JobKey;
 import dev.inlay.scheduler.JobTarget;
+import dev.inlay.state.StateStore;
 import dev.inlay.state.StateValue;
 import dev.inlay.state.StoredValue;
+import dev.inlay.state.internal.JournaledStore;
 import io.lettuce.core.ScriptOutputType;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -149,6 +151,25 @@ class ClusterJournalTests {
         assertThat(cluster.nodeOf(PREFIX + far).commands().hget(PREFIX + far, "version"))
                 .isEqualTo("7001");
         assertThat(cluster.nodeOf(PREFIX + far).commands().ttl(PREFIX + far)).isBetween(1L, 600L);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"42", "{42}", "4}2", "{}", "{42", "日本"})
+    void theJournalsOfOneApplicationAreFinishedWithoutTheirActors(String id) {
+        for (String app : List.of("shop", "other")) {
+            String actor = app + "||Cart||" + id + "||";
+            String journal = ClusterJournal.beside(actor + "inlay.activation", "inlay.journal");
+            cluster.nodeOf(journal).commands().rpush(journal, "1", "1000", "1000", actor + "total", "set", "", "5", "", "", "7000");
+        }
+        StateStore store = TestRedis.store(Map.of("redisHost", cluster.left().address(), "redisType", "cluster"));
+        store.init().block(LIMIT);
+        try {
+            ((JournaledStore) store).finishTransactions("shop||").block(LIMIT);
+
+            assertThat(store.keysLike("%||total").collectList().block(LIMIT)).containsExactly("shop||Cart||" + id + "||total");
+        } finally {
+            store.close().block(LIMIT);
+        }
     }
 
     @Test

@@ -12,6 +12,7 @@ import dev.inlay.state.StoreOperation;
 import dev.inlay.state.StoreSet;
 import dev.inlay.state.StoredValue;
 import dev.inlay.state.internal.ExpiryLookup;
+import dev.inlay.state.internal.JournaledStore;
 import dev.inlay.time.TimeSource;
 import java.time.Duration;
 import java.time.Instant;
@@ -40,12 +41,14 @@ record StateCopy(StateStore source, boolean isFile, StateStore target, StateKeys
     private record Entry(
             String key, StoredValue stored, @Nullable Instant expiry) {}
 
+    /** First completes interrupted saves, because a journal is not copied. */
     Mono<Survey> survey(MoveCounts counts) {
-        return survey(key -> {
+        Mono<Void> whole = source instanceof JournaledStore store ? store.finishTransactions(keys.prefix()) : Mono.empty();
+        return whole.then(survey(key -> {
             if (keys.isData(key)) {
                 counts.find();
             }
-        });
+        }));
     }
 
     Mono<Boolean> differsFrom(Survey earlier) {

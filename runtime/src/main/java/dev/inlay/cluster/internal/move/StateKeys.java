@@ -24,7 +24,8 @@ record StateKeys(AppIdentity app, @Nullable String owner) {
     private static final Pattern OF_RUNTIME =
             Pattern.compile("dapr\\.internal\\.(jobs(-[a-z-]+)?|instances|move)\\|\\|");
 
-    private String prefix() {
+    /** What the keys of all actors and workflows begin with. */
+    String prefix() {
         return app.appId() + SEPARATOR;
     }
 

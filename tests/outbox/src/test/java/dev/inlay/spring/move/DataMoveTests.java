@@ -29,12 +29,14 @@ import dev.inlay.state.StateClient;
 import dev.inlay.state.StateOptions;
 import dev.inlay.testkit.internal.server.MySqlServer;
 import dev.inlay.testkit.process.ChildProcess;
+import dev.inlay.testkit.process.FreePorts;
 import dev.inlay.testkit.redis.EmbeddedRedis;
 import dev.inlay.workflow.BlockingWorkflowClient;
 import dev.inlay.workflow.WorkflowClient;
 import dev.inlay.workflow.WorkflowCriteria;
 import dev.inlay.workflow.WorkflowInfo;
 import io.lettuce.core.ScriptOutputType;
+import io.lettuce.core.cluster.SlotHash;
 import io.zonky.test.db.postgres.embedded.EmbeddedPostgres;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -79,6 +81,7 @@ class DataMoveTests {
     private static final TaskOptions LATER = TaskOptions.after(Duration.ofDays(1));
     private static final String RECORD = "move/default/shop";
     private static final String STATE_IN_REDIS = "inlay.components.statestore.type=state.redis";
+    private static final int CLUSTER_BUS_OFFSET = 10_000;
     private static final Executor NEW_THREAD = task -> new Thread(task).start();
     private static final AtomicInteger DATABASES = new AtomicInteger();
 
@@ -396,6 +399,34 @@ class DataMoveTests {
         });
 
         assertThatThrownBy(() -> move.join().close()).hasStackTraceContaining("has changed during the move");
+    }
+
+    /** One node is enough, because the journal depends on slots. */
+    @Test
+    void anInterruptedSaveInARedisClusterMovesWhole() throws IOException {
+        Database database = Server.POSTGRESQL.create();
+        try (EmbeddedRedis node = EmbeddedRedis.start(
+                FreePorts.findPair(CLUSTER_BUS_OFFSET),
+                "cluster-enabled yes",
+                "cluster-config-file " + home.resolve("node.conf"),
+                "cluster-announce-ip 127.0.0.1")) {
+            node.commands().clusterAddSlots(IntStream.range(0, SlotHash.SLOT_COUNT).toArray());
+            await().atMost(LIMIT).until(() -> node.commands().clusterInfo().contains("cluster_state:ok"));
+            String cart = "shop||Cart||42||";
+            node.commands().hset(cart + "total", Map.of("data", "7", "version", "2"));
+            node.commands().hset(cart + "coupon", Map.of("data", "1", "version", "1"));
+            String writes = "1,1000,1000,%1$stotal,set,,7,,,1000,%1$scoupon,del,,,,,1000,%1$sitem,set,,8,,,1000";
+            node.commands().rpush("{" + cart + "inlay.activation}inlay.journal", writes.formatted(cart).split(","));
+
+            start(database.cluster(), "inlay.cluster.move-from=redis", "spring.data.redis.cluster.nodes=" + node.address())
+                    .close();
+        }
+
+        assertThat(database.jdbc()
+                        .queryForList(
+                                "select key || '=' || convert_from(value, 'UTF8') from inlay_state where key like 'shop||Cart||%'",
+                                String.class))
+                .containsExactlyInAnyOrder("shop||Cart||42||total=7", "shop||Cart||42||item=8");
     }
 
     @ParameterizedTest

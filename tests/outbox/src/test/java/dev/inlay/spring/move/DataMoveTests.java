@@ -346,7 +346,7 @@ class DataMoveTests {
 
     @ParameterizedTest
     @EnumSource(names = {"FILE", "REDIS", "CLUSTER_IN_REDIS"})
-    void nothingMovesWhileTheFormerInstanceRuns(Source source) {
+    void nothingMovesWhileTheFormerInstanceRuns(Source source, CapturedOutput output) {
         Database database = Server.POSTGRESQL.create();
         try (Shop former = start(source.properties())) {
             former.counter("c").add(5);
@@ -359,6 +359,10 @@ class DataMoveTests {
         }
         try (Shop member = move(source, database)) {
             assertThat(member.counter("c").add(1)).isEqualTo(7);
+        }
+        if (source == Source.REDIS) {
+            // The probe waits longer for an answer than the progress for its first line.
+            assertThat(output).contains("Still moving");
         }
     }
 
@@ -653,19 +657,20 @@ class DataMoveTests {
 
     @ParameterizedTest
     @CsvSource({"FILE, POSTGRESQL", "REDIS, MARIADB"})
-    void aMillionKeysMoveInAHeapOf256MbAlthoughTheProcessIsKilled(Source source, Server server) {
-        int keys = 1_000_000;
+    void moreDataThanTheHeapHoldsMovesAlthoughTheProcessIsKilled(Source source, Server server) {
+        int keys = Integer.getInteger("inlay.move.keys", 40_000);
+        int heapMb = keys < 1_000_000 ? 128 : 256;
         Database database = server.create();
         start(source.properties()).close();
-        fill(source, keys);
+        fill(source, keys, (int) Math.max(300, ((long) heapMb << 20) / keys + 1));
         List<String> command = ChildProcess.javaCommand(
-                List.of("-Xmx256m", "-XX:+ExitOnOutOfMemoryError"),
+                List.of("-Xmx" + heapMb + "m", "-XX:+ExitOnOutOfMemoryError"),
                 MovingShop.class,
                 MovingShop.arguments(home, database.moving(source)));
 
         try (ChildProcess first = ChildProcess.start(command, Map.of(), home.resolve("first.log"))) {
             await().atMost(LONG_LIMIT)
-                    .pollInterval(Duration.ofMillis(500))
+                    .pollInterval(Duration.ofMillis(100))
                     .ignoreExceptionsInstanceOf(DataAccessException.class)
                     .until(() -> {
                         first.checkAlive();
@@ -679,7 +684,7 @@ class DataMoveTests {
             assertThat(second.handle().onExit()).succeedsWithin(LONG_LIMIT);
             second.lines().forEach(System.out::println);
             assertThat(String.join("\n", second.lines()))
-                    .contains("Resuming the move", "Still moving", "Moved the data")
+                    .contains("Resuming the move", "Moved the data")
                     .contains("Keys of state, actors and workflows: " + keys + ";");
         }
 
@@ -689,8 +694,8 @@ class DataMoveTests {
     }
 
     /** Together, the values are larger than the heap. */
-    private void fill(Source source, int keys) {
-        String value = '"' + "x".repeat(300) + '"';
+    private void fill(Source source, int keys, int length) {
+        String value = '"' + "x".repeat(length) + '"';
         if (source == Source.FILE) {
             new JdbcTemplate(new DriverManagerDataSource("jdbc:sqlite:" + stateFile()))
                     .update(

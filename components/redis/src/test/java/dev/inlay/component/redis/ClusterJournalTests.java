@@ -159,14 +159,17 @@ class ClusterJournalTests {
         for (String app : List.of("shop", "other")) {
             String actor = app + "||Cart||" + id + "||";
             String journal = ClusterJournal.beside(actor + "inlay.activation", "inlay.journal");
-            cluster.nodeOf(journal).commands().rpush(journal, "1", "1000", "1000", actor + "total", "set", "", "5", "", "", "7000");
+            cluster.nodeOf(journal)
+                    .commands()
+                    .rpush(journal, "1", "1000", "1000", actor + "total", "set", "", "5", "", "", "7000");
         }
         StateStore store = TestRedis.store(Map.of("redisHost", cluster.left().address(), "redisType", "cluster"));
         store.init().block(LIMIT);
         try {
             ((JournaledStore) store).finishTransactions("shop||").block(LIMIT);
 
-            assertThat(store.keysLike("%||total").collectList().block(LIMIT)).containsExactly("shop||Cart||" + id + "||total");
+            assertThat(store.keysLike("%||total").collectList().block(LIMIT))
+                    .containsExactly("shop||Cart||" + id + "||total");
         } finally {
             store.close().block(LIMIT);
         }

@@ -170,7 +170,8 @@ final class ClusterConfigurer {
         return among.stream()
                 .filter(ClusterConfigurer::isActorStore)
                 .findFirst()
-                .or(() -> among.stream().filter(each -> each.name().equals(name)).findFirst())
+                .or(() ->
+                        among.stream().filter(each -> each.name().equals(name)).findFirst())
                 .orElse(null);
     }
 
@@ -192,7 +193,8 @@ final class ClusterConfigurer {
             String inRedis = properties.state().defaultStore() + " (state.redis";
             boolean isStateInRedis = runtime.components().stream()
                     .anyMatch(status -> status.displayName().startsWith(inRedis));
-            new ClusterMove(from, formerStores(runtime), components, keptStore(), factories).run(hasRedis(), isStateInRedis);
+            new ClusterMove(from, formerStores(runtime), components, keptStore(), factories)
+                    .run(hasRedis(), isStateInRedis);
         }
     }
 

@@ -23,7 +23,12 @@ import org.springframework.boot.context.properties.source.InvalidConfigurationPr
  * @param keptStore see {@link MovePlan}
  * @param factories those that are beans
  */
-record ClusterMove(Source from, FormerStores former, ClusterComponents components, List<ComponentManifest> keptStore, List<ComponentFactory> factories) {
+record ClusterMove(
+        Source from,
+        FormerStores former,
+        ClusterComponents components,
+        List<ComponentManifest> keptStore,
+        List<ComponentFactory> factories) {
 
     /**
      * Blocks until the data is in the cluster, so that no bean finds a part of it.

@@ -155,11 +155,16 @@ public final class DataMove {
     /** Members are running, so an event that one has handled before a crash of this instance is copied again. */
     private Mono<Void> moveEventsOfFile(EventFile file, MoveRecordStore records, MoveLock lock, MoveRecord last) {
         MoveCounts counts = new MoveCounts();
-        LOG.info("Moving the events from {}, which the instance that has moved the other data did not have", file.name());
+        LOG.info(
+                "Moving the events from {}, which the instance that has moved the other data did not have",
+                file.name());
         return brokers.copyFile(true, lock, counts)
                 .then(records.write(last.withEventFile(file.version())))
                 .doOnNext(written -> {
-                    LOG.info("Moved the events from {} into the cluster, and left them there, too. {}", file.name(), counts.movedEvents());
+                    LOG.info(
+                            "Moved the events from {} into the cluster, and left them there, too. {}",
+                            file.name(),
+                            counts.movedEvents());
                     logMoved(written, false);
                 })
                 .then();

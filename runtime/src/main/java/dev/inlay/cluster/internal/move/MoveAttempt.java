@@ -74,12 +74,15 @@ final class MoveAttempt {
     Mono<Void> run() {
         ComponentManifest former = source.state();
         Mono<Void> move = former == null
-                ? requireNoFormerMembers().then(begin()).flatMap(record -> records.write(record.copying(record.fingerprint(), 0)))
+                ? requireNoFormerMembers()
+                        .then(begin())
+                        .flatMap(record -> records.write(record.copying(record.fingerprint(), 0)))
                         .flatMap(this::finish)
                 : components.withState(plan.state(), target -> moveWithState(former, target));
         return refuseIf(running.hasMembers(cluster), MoveAttempt::membersRun)
                 .then(requireClosedFile())
-                .then(Mono.using(this::logProgress, logging -> requireUnusedKeptStore().then(move), Disposable::dispose));
+                .then(Mono.using(
+                        this::logProgress, logging -> requireUnusedKeptStore().then(move), Disposable::dispose));
     }
 
     private Mono<Void> moveWithState(ComponentManifest former, State target) {
@@ -196,7 +199,9 @@ final class MoveAttempt {
         LOG.info("Moved the data from {} into the cluster, and left it there, too. {}", source.name(), counts.moved());
         MoveSource.EventFile events = source.events();
         if (events != null && events.changed() == null) {
-            LOG.info("This instance does not have {}. An instance that has it moves its events when it starts", events.name());
+            LOG.info(
+                    "This instance does not have {}. An instance that has it moves its events when it starts",
+                    events.name());
         }
         String skipped = counts.skipped();
         if (skipped != null) {

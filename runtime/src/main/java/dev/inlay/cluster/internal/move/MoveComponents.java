@@ -30,7 +30,8 @@ record MoveComponents(Function<List<ComponentManifest>, ComponentRegistry> regis
     }
 
     /** @param manifests the component, followed by those that it needs */
-    <C extends Component, T> Mono<T> withFirst(Class<C> kind, List<ComponentManifest> manifests, Function<C, Mono<T>> work) {
+    <C extends Component, T> Mono<T> withFirst(
+            Class<C> kind, List<ComponentManifest> manifests, Function<C, Mono<T>> work) {
         return open(
                 manifests,
                 registry -> handle(registry, kind, manifests.get(0)).whenReady().flatMap(work));

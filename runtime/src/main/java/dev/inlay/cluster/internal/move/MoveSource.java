@@ -37,7 +37,8 @@ public record MoveSource(
      * @param broker reads it, and implements {@link dev.inlay.pubsub.internal.Backlogs}
      * @param changed null if this instance does not have the file
      */
-    public record EventFile(String name, ComponentManifest broker, @Nullable Instant changed) {
+    public record EventFile(
+            String name, ComponentManifest broker, @Nullable Instant changed) {
 
         /** Tells this file from that of another host, and from itself after a write; 0 if it is missing. */
         long version() {

@@ -43,7 +43,8 @@ record StateCopy(StateStore source, boolean isFile, StateStore target, StateKeys
 
     /** First completes interrupted saves, because a journal is not copied. */
     Mono<Survey> survey(MoveCounts counts) {
-        Mono<Void> whole = source instanceof JournaledStore store ? store.finishTransactions(keys.prefix()) : Mono.empty();
+        Mono<Void> whole =
+                source instanceof JournaledStore store ? store.finishTransactions(keys.prefix()) : Mono.empty();
         return whole.then(survey(key -> {
             if (keys.isData(key)) {
                 counts.find();

@@ -414,15 +414,22 @@ class DataMoveTests {
                 "cluster-enabled yes",
                 "cluster-config-file " + home.resolve("node.conf"),
                 "cluster-announce-ip 127.0.0.1")) {
-            node.commands().clusterAddSlots(IntStream.range(0, SlotHash.SLOT_COUNT).toArray());
+            node.commands()
+                    .clusterAddSlots(IntStream.range(0, SlotHash.SLOT_COUNT).toArray());
             await().atMost(LIMIT).until(() -> node.commands().clusterInfo().contains("cluster_state:ok"));
             String cart = "shop||Cart||42||";
             node.commands().hset(cart + "total", Map.of("data", "7", "version", "2"));
             node.commands().hset(cart + "coupon", Map.of("data", "1", "version", "1"));
             String writes = "1,1000,1000,%1$stotal,set,,7,,,1000,%1$scoupon,del,,,,,1000,%1$sitem,set,,8,,,1000";
-            node.commands().rpush("{" + cart + "inlay.activation}inlay.journal", writes.formatted(cart).split(","));
+            node.commands()
+                    .rpush(
+                            "{" + cart + "inlay.activation}inlay.journal",
+                            writes.formatted(cart).split(","));
 
-            start(database.cluster(), "inlay.cluster.move-from=redis", "spring.data.redis.cluster.nodes=" + node.address())
+            start(
+                            database.cluster(),
+                            "inlay.cluster.move-from=redis",
+                            "spring.data.redis.cluster.nodes=" + node.address())
                     .close();
         }
 

@@ -57,7 +57,7 @@ record CallerConnection(Connection connection) {
     }
 
     /**
-     * JDBC does not tell of a commit, so the action runs several times, and also after a rollback.
+     * JDBC does not report a commit, so the action runs several times, and also after a rollback.
      *
      * @param wake only makes somebody look for committed rows
      */

@@ -14,7 +14,7 @@ record ConnectionWorkflowOutbox(WorkflowOutbox outbox, CallerConnection given) i
         return given.use(outbox.offer(event, check));
     }
 
-    /** Nothing tells of a rollback, after which a later signal would bring the start back. */
+    /** Nothing reports a rollback, after which a later signal would bring the start back. */
     @Override
     public Mono<Void> rememberStart(String instanceId, byte[] start) {
         return Mono.empty();

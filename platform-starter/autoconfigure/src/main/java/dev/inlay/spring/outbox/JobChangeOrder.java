@@ -93,8 +93,7 @@ final class JobChangeOrder {
                         () -> table.addAndCommit(each, time.now()).doOnSuccess(done -> wakeRelay.run())))
                 .thenReturn(true);
         return lookups.hasChange(topic)
-                // The table has been dropped.
-                .onErrorReturn(InvalidDataAccessResourceUsageException.class, false)
+                .onErrorReturn(SqlStates::isMissingTable, false)
                 .flatMap(conflicts -> conflicts ? insert : Mono.just(false));
     }
 

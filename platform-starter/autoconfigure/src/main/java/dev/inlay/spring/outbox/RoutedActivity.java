@@ -7,7 +7,6 @@ import java.sql.SQLException;
 import java.sql.Savepoint;
 import java.sql.Statement;
 import java.time.Duration;
-import java.util.Set;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Function;
@@ -26,9 +25,6 @@ import reactor.core.publisher.Mono;
 final class RoutedActivity implements ExactlyOnce {
 
     private static final Logger LOG = LoggerFactory.getLogger(RoutedActivity.class);
-
-    /** The SQL states of PostgreSQL, MySQL and H2. */
-    private static final Set<String> NO_TABLE = Set.of("42P01", "42S02", "42S03", "42S04");
 
     private final String name;
     private final DataSource source;
@@ -117,7 +113,7 @@ final class RoutedActivity implements ExactlyOnce {
                 connection.releaseSavepoint(before);
                 return true;
             } catch (SQLException e) {
-                if (!NO_TABLE.contains(String.valueOf(e.getSQLState()))) {
+                if (!SqlStates.isMissingTable(e)) {
                     throw e;
                 }
                 connection.rollback(before);

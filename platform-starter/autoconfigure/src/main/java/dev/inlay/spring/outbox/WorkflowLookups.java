@@ -10,7 +10,6 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Predicate;
 import org.springframework.dao.DataIntegrityViolationException;
-import org.springframework.dao.InvalidDataAccessResourceUsageException;
 import reactor.core.publisher.Mono;
 
 /** Looks for the starts and signals of a workflow in the outbox. Thread-safe. */
@@ -80,8 +79,7 @@ final class WorkflowLookups {
 
     /** Whether the database cannot store such an id, or the table has been dropped. */
     private static boolean rulesOutRow(Throwable error) {
-        return error instanceof DataIntegrityViolationException
-                || error instanceof InvalidDataAccessResourceUsageException;
+        return error instanceof DataIntegrityViolationException || SqlStates.isMissingTable(error);
     }
 
     private Mono<Predicate<String>> query(List<String> ids) {

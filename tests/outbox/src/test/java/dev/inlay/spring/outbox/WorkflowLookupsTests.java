@@ -3,6 +3,8 @@ package dev.inlay.spring.outbox;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.inlay.time.TimeSource;
+import io.r2dbc.spi.R2dbcBadGrammarException;
+import java.sql.SQLException;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -11,6 +13,8 @@ import org.junit.jupiter.api.Test;
 import org.mockito.Mockito;
 import org.springframework.dao.DataIntegrityViolationException;
 import org.springframework.dao.QueryTimeoutException;
+import org.springframework.jdbc.BadSqlGrammarException;
+import org.springframework.r2dbc.connection.ConnectionFactoryUtils;
 import reactor.core.publisher.Mono;
 import reactor.core.publisher.Sinks;
 import reactor.test.scheduler.VirtualTimeScheduler;
@@ -100,6 +104,26 @@ class WorkflowLookupsTests {
         CompletableFuture<Boolean> unanswered = ask("b");
         clock.advanceTimeBy(LIMIT);
         assertThat(unanswered).succeedsWithin(LIMIT).isEqualTo(true);
+    }
+
+    @Test
+    void a_dropped_table_has_no_row_but_one_that_may_not_be_read_can_have_one() {
+        assertThat(after(new BadSqlGrammarException("", "", new SQLException("no relation", "42P01"))))
+                .isFalse();
+        assertThat(after(new BadSqlGrammarException("", "", new SQLException("permission denied", "42501"))))
+                .isTrue();
+        assertThat(after(ConnectionFactoryUtils.convertR2dbcException(
+                        "", "", new R2dbcBadGrammarException("no table", "42S02"))))
+                .isFalse();
+        assertThat(after(ConnectionFactoryUtils.convertR2dbcException(
+                        "", "", new R2dbcBadGrammarException("command denied", "42000"))))
+                .isTrue();
+    }
+
+    private boolean after(RuntimeException failure) {
+        CompletableFuture<Boolean> found = ask("a");
+        queries.get(queries.size() - 1).result().tryEmitError(failure);
+        return found.join();
     }
 
     @Test

@@ -13,7 +13,7 @@ import dev.inlay.internal.json.AppJson;
 import dev.inlay.message.InvokeResponse;
 import dev.inlay.message.MessageBody;
 import dev.inlay.message.MessageHeaders;
-import dev.inlay.message.MessageTooLargeException;
+import dev.inlay.pubsub.internal.SubscriberResponses;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -126,11 +126,7 @@ final class AppReceiver implements EventReceiver {
 
     static <T> Mono<T> read(InvokeResponse response, String path, Function<byte[], T> reader, T ifNotFound) {
         if (response.status() >= 200 && response.status() < 300) {
-            return response.body()
-                    .toBytes(MAX_RESPONSE)
-                    // Such a body is no status, but one that breaks off may have asked for a retry.
-                    .onErrorReturn(MessageTooLargeException.class, new byte[0])
-                    .map(reader);
+            return SubscriberResponses.read(response.body(), MAX_RESPONSE).map(reader);
         }
         response.body().release();
         return response.status() == 404

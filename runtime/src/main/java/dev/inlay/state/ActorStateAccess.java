@@ -10,13 +10,12 @@ import dev.inlay.error.ActorError;
 import dev.inlay.error.InlayException;
 import dev.inlay.internal.actor.InternalActorTypes;
 import dev.inlay.resiliency.ResiliencyPolicies;
+import dev.inlay.state.internal.InProcessStores;
 import dev.inlay.telemetry.Telemetry;
 import java.util.HashMap;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.function.Function;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
@@ -34,8 +33,6 @@ public final class ActorStateAccess {
 
     /** The name of an actor's fence among its values. Dapr's own runtime does not know it. */
     public static final String FENCE = "inlay.activation";
-
-    private static final Set<String> IN_PROCESS = Set.of("state.sqlite", "state.in-memory");
 
     private final ComponentSettings<Optional<ValueCipher>> ciphers =
             new ComponentSettings<>(context -> Optional.ofNullable(ValueCipher.of(context)));
@@ -56,7 +53,7 @@ public final class ActorStateAccess {
     /** Whether the store runs in this process, so that it has no failover. */
     public boolean isInProcess() {
         ComponentHandle<StateStore> handle = store.find();
-        return handle != null && IN_PROCESS.contains(handle.context().type().toLowerCase(Locale.ROOT));
+        return handle != null && InProcessStores.has(handle.context().type());
     }
 
     /** The values of several keys, by key. Keys without a value are left out. */

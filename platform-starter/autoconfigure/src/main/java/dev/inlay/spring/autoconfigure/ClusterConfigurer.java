@@ -14,10 +14,9 @@ import dev.inlay.component.redis.RedisConnectionSettings;
 import dev.inlay.internal.sql.SqlProduct;
 import dev.inlay.spring.InlayProperties;
 import dev.inlay.spring.InlayProperties.Cluster.Store;
+import dev.inlay.state.internal.InProcessStores;
 import java.time.Duration;
 import java.util.List;
-import java.util.Locale;
-import java.util.Set;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.springframework.boot.context.properties.source.InvalidConfigurationPropertyValueException;
@@ -32,7 +31,6 @@ final class ClusterConfigurer {
     private static final Duration MIN_LEASE = Duration.ofSeconds(1);
 
     private static final List<String> SERVER_FIELDS = List.of("connectionString", "url", "host", "hostaddr");
-    private static final Set<String> LOCAL_STORES = Set.of("state.sqlite", "state.in-memory");
 
     private final InlayProperties properties;
     private final AppIdentity app;
@@ -158,7 +156,7 @@ final class ClusterConfigurer {
                             + " inlay.cluster.move-from=file to move its content into the database of the cluster, or remove that property"
                             + " to start without it.");
         }
-        if (store != null && LOCAL_STORES.contains(store.type().toLowerCase(Locale.ROOT))) {
+        if (store != null && InProcessStores.has(store.type())) {
             throw invalid("The store for actors, '" + store.name() + "', is a " + store.type()
                     + ", which other instances cannot use. Remove that component or make it a state."
                     + components.database() + "; its content is not copied.");

@@ -9,11 +9,11 @@ import dev.inlay.message.InvokeRequest;
 import dev.inlay.message.InvokeResponse;
 import dev.inlay.message.MessageBody;
 import dev.inlay.message.MessageHeaders;
-import dev.inlay.message.MessageTooLargeException;
 import dev.inlay.pubsub.CloudEvent;
 import dev.inlay.pubsub.DropEventException;
 import dev.inlay.pubsub.EventHandler;
 import dev.inlay.pubsub.Topic;
+import dev.inlay.pubsub.internal.SubscriberResponses;
 import dev.inlay.spring.method.BeanMethod;
 import dev.inlay.spring.method.InvalidMethodException;
 import java.lang.reflect.AnnotatedElement;
@@ -187,10 +187,7 @@ record EventEndpoint(String path, @Nullable EndpointBody body, Type dataType) {
 
     private Mono<Void> check(InvokeResponse response) {
         if (response.status() < 300) {
-            return response.body()
-                    .toBytes(MAX_RESPONSE)
-                    // Such a body is no status, but one that breaks off may have asked for a retry.
-                    .onErrorReturn(MessageTooLargeException.class, new byte[0])
+            return SubscriberResponses.read(response.body(), MAX_RESPONSE)
                     .doOnNext(EventHandler::checkResponse)
                     .then();
         }

@@ -52,6 +52,8 @@ class LargeEventsTests {
     @BeforeEach
     void storeBacklog() {
         table.initialize().block();
+        // The first read asks for the product on another thread.
+        table.next("pubsub", 0, Map.of()).block();
         for (int i = 0; i < EVENTS; i++) {
             byte[] data = new byte[SIZE];
             data[0] = (byte) i;

@@ -148,7 +148,7 @@ class CopiedDatabaseTests {
         String[] statements = Files.readAllLines(GUIDE).stream()
                 .filter(line -> line.startsWith("delete from "))
                 .map(line -> line.substring(0, line.indexOf(';')))
-                .map(line -> server == Server.POSTGRESQL ? line : line.replace(" key ", " id "))
+                .filter(line -> !line.contains(server == Server.POSTGRESQL ? " where id " : " where key "))
                 .toArray(String[]::new);
         assertThat(statements).isNotEmpty();
         return statements;

@@ -9,12 +9,14 @@ import java.sql.Connection;
 import java.sql.DriverManager;
 import java.sql.SQLException;
 import java.sql.Savepoint;
+import java.util.ArrayList;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Set;
 import org.jdbi.v3.core.Jdbi;
 import org.jooq.impl.DSL;
 import org.jooq.tools.jdbc.JDBCUtils;
+import org.springframework.jdbc.core.JdbcTemplate;
 import org.springframework.transaction.PlatformTransactionManager;
 import reactor.core.scheduler.Schedulers;
 
@@ -95,6 +97,17 @@ record ConnectionCases(Office office) {
                     .withThrowableThat()
                     .withMessageContaining("JDBC would block the thread");
         }
+        List<String> checked = new ArrayList<>();
+        for (String manager : List.of("jdbc", "jpa")) {
+            Phase.AFTER_COMMIT_LISTENER.run(
+                    office.context(),
+                    office.context().getBean(manager, PlatformTransactionManager.class),
+                    () -> new JdbcTemplate(office.pool()).execute((Connection ended) -> {
+                        assertRefused(ended, group, "its transaction has ended");
+                        return checked.add(manager);
+                    }));
+        }
+        assertThat(checked).as("Spring only logs the failure of a callback").hasSize(2);
 
         assertEffects(group);
     }

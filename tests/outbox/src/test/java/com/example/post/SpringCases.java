@@ -6,7 +6,9 @@ import static org.assertj.core.api.Assertions.assertThatIllegalStateException;
 import dev.inlay.spring.outbox.Inbox;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
+import org.springframework.jdbc.support.JdbcTransactionManager;
 import org.springframework.transaction.PlatformTransactionManager;
 import org.springframework.transaction.annotation.Propagation;
 import org.springframework.transaction.support.DefaultTransactionDefinition;
@@ -91,6 +93,47 @@ record SpringCases(Office office) {
                 .containsExactlyInAnyOrderElementsOf(recorded);
     }
 
+    /** Inlay does not see where the transactions of such a manager begin and end. */
+    void checkManagerThatIsNoBean() {
+        PlatformTransactionManager manager = new JdbcTransactionManager(office.pool());
+        String group = office.newGroup();
+        List<String> stored = new ArrayList<>();
+        for (Phase phase : List.of(
+                Phase.BODY_OF_ROLLBACK,
+                Phase.AFTER_COMMIT,
+                Phase.AFTER_COMMIT_LISTENER,
+                Phase.AFTER_ROLLBACK_LISTENER)) {
+            for (Case each : List.of(
+                    new Case(phase, Propagation.REQUIRED, false),
+                    new Case(phase, Propagation.REQUIRES_NEW, false),
+                    new Case(phase, Propagation.REQUIRES_NEW, true))) {
+                String name = group + " " + each;
+                phase.run(
+                        office.context(),
+                        manager,
+                        () -> inService(each, manager, () -> Stream.of(Call.values())
+                                .forEach(call -> call.make(office.clients(), name))));
+                if (each.isStored()) {
+                    stored.add(name);
+                }
+            }
+        }
+        for (Call call : Call.values()) {
+            office.assertEffects(call, group, stored);
+        }
+    }
+
+    private static void inService(Case each, PlatformTransactionManager manager, Runnable calls) {
+        new TransactionTemplate(
+                        manager, new DefaultTransactionDefinition(each.service().value()))
+                .executeWithoutResult(status -> {
+                    calls.run();
+                    if (each.fails()) {
+                        status.setRollbackOnly();
+                    }
+                });
+    }
+
     private void run(Case each, PlatformTransactionManager manager, String name) {
         List<String> returned = new ArrayList<>();
         Runnable calls = () -> {
@@ -105,16 +148,7 @@ record SpringCases(Office office) {
             }
             returned.add(name);
         };
-        Propagation service = each.service();
-        Runnable work = service == null
-                ? calls
-                : () -> new TransactionTemplate(manager, new DefaultTransactionDefinition(service.value()))
-                        .executeWithoutResult(status -> {
-                            calls.run();
-                            if (each.fails()) {
-                                status.setRollbackOnly();
-                            }
-                        });
+        Runnable work = each.service() == null ? calls : () -> inService(each, manager, calls);
 
         each.phase().run(office.context(), manager, work);
 

@@ -28,6 +28,7 @@ final class TransactionCases {
         Stream<DynamicTest> tests = Stream.of(
                 dynamicTest("every phase and propagation with JDBC", () -> spring.check("jdbc")),
                 dynamicTest("every phase and propagation with JPA", () -> spring.check("jpa")),
+                dynamicTest("listeners of a manager that is no bean", spring::checkManagerThatIsNoBean),
                 dynamicTest("calls follow the transaction of a connection", connections::followTheTransaction),
                 dynamicTest(
                         "an unfit connection is refused",

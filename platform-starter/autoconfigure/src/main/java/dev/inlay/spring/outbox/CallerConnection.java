@@ -49,6 +49,11 @@ record CallerConnection(Connection connection) {
             throw new UnfitConnectionException(
                     "the connection is closed", "call withConnection in each transaction, and do not keep its result");
         }
+        if (EndedConnection.is(connection)) {
+            throw new UnfitConnectionException(
+                    "its transaction has ended, and Spring will not commit it again",
+                    "in a listener of a transaction, make the call without withConnection, or in a method with REQUIRES_NEW");
+        }
         return connection;
     }
 

@@ -179,11 +179,17 @@ public final class JdbcDatabase implements SqlDatabase, AutoCloseable {
      */
     private boolean hasTransaction() {
         ThreadTransaction current = ThreadTransaction.current();
-        return TransactionSynchronizationManager.getResource(dataSource) instanceof ConnectionHolder connection
-                && !ThreadTransaction.hasEnded(connection)
-                && (!connection.isSynchronizedWithTransaction()
-                        || probe.hasTransaction()
-                        || (current != null && current.isGlobal()));
+        if (!(TransactionSynchronizationManager.getResource(dataSource) instanceof ConnectionHolder connection)
+                || ThreadTransaction.hasEnded(connection)) {
+            return false;
+        }
+        boolean isJoined = !connection.isSynchronizedWithTransaction()
+                || probe.hasTransaction()
+                || (current != null && current.isGlobal());
+        if (isJoined && current == null) {
+            EndedConnection.commitIfInListener(connection);
+        }
+        return isJoined;
     }
 
     @Override

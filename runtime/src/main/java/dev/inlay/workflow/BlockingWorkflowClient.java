@@ -299,7 +299,7 @@ public interface BlockingWorkflowClient {
     }
 
     /**
-     * Deletes an ended workflow and its children, with their histories. The id can then be used again.
+     * Deletes an ended workflow and the descendants of all its runs, with their histories. The id can then be used again.
      *
      * @param id the id of the workflow
      * @throws WorkflowCallException with {@code NOT_FOUND} if no workflow has the id, and with {@code NOT_ENDED} if the

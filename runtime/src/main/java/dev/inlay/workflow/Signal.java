@@ -12,8 +12,10 @@ import java.lang.annotation.Target;
  * {@link Update @Update}.
  *
  * <p>Signal methods begin in the order of their signals, while the {@link Run @Run} method waits. A signal method
- * returns {@code void}, and may change fields, call activities and wait. Other code runs only while it waits. If it
- * throws a {@link WorkflowFailure}, the {@code @Run} method gets that failure where it waits or takes its next step.
+ * returns {@code void}, and may change fields, call activities and wait. Other code runs only while it waits, and
+ * with {@code inlay.workflows.exclusive-handlers} no other signal or update method runs while it waits for an activity or
+ * a child. If it throws a {@link WorkflowFailure}, the {@code @Run} method gets that failure where it waits or takes its
+ * next step.
  */
 @Documented
 @Target(ElementType.METHOD)
@@ -34,4 +36,13 @@ public @interface Signal {
      * @return the former names
      */
     String[] formerNames() default {};
+
+    /**
+     * Whether this method opts out of {@code inlay.workflows.exclusive-handlers}. It then begins while another signal
+     * or update method waits for an activity, ahead of the messages that wait for that method, and holds up no other
+     * message. Do not change this attribute while workflows are open that have received the signal.
+     *
+     * @return {@code true} for a method that must get through at once, or that shares no fields
+     */
+    boolean concurrent() default false;
 }

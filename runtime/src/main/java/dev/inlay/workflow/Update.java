@@ -33,4 +33,13 @@ public @interface Update {
      * @return the former names
      */
     String[] formerNames() default {};
+
+    /**
+     * Whether this method opts out of {@code inlay.workflows.exclusive-handlers}. It then begins while another signal
+     * or update method waits for an activity, ahead of the messages that wait for that method, and holds up no other
+     * message. Do not change this attribute while workflows are open that have received the update.
+     *
+     * @return {@code true} for a method that must get through at once, or that shares no fields
+     */
+    boolean concurrent() default false;
 }

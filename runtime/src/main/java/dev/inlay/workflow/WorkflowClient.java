@@ -325,7 +325,7 @@ public interface WorkflowClient {
     }
 
     /**
-     * Deletes an ended workflow and its children, with their histories. The id can then be used again.
+     * Deletes an ended workflow and the descendants of all its runs, with their histories. The id can then be used again.
      *
      * @param id the id of the workflow
      * @return a {@code Mono} that completes when the workflow is deleted

@@ -1,5 +1,7 @@
 package dev.inlay.workflow;
 
+import java.util.concurrent.locks.Lock;
+import java.util.concurrent.locks.ReentrantLock;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -99,7 +101,8 @@ public interface WorkflowContext {
      * The function is workflow code: it can take several steps, wait, catch failures and start further functions.
      *
      * <p>The function runs at once, until it first waits. An exception up to that point is thrown by this method. Only
-     * one function runs at a time, and the others go on only where it waits, so fields need no locks.
+     * one function runs at a time, and the others go on only where it waits. A change of a field that spans a step
+     * needs a {@linkplain #newLock lock}.
      *
      * <p>The workflow does not complete or continue as new until the task has ended, unless the task was passed to
      * {@link #any} and another task ended first. If the workflow fails, it stops the task as {@link Task#cancel} does,
@@ -175,6 +178,21 @@ public interface WorkflowContext {
      */
     default boolean hasRunningHandlers() {
         return false;
+    }
+
+    /**
+     * Creates a lock that excludes the {@link Run @Run} method, the functions of {@link #async(Supplier)}, and the
+     * signal and update methods of this workflow from each other, also while they wait. Use it instead of
+     * {@code synchronized} and {@code ReentrantLock}, and keep it in a field.
+     *
+     * <p>The lock is reentrant and fair, and adds nothing to the history, except for the timer of a {@code tryLock} with
+     * a timeout. Code that waits for the lock gets a cancellation like any code that waits. Instead of
+     * {@code newCondition}, unlock it and call {@link #await(BooleanSupplier)}.
+     *
+     * @return a lock that nobody holds
+     */
+    default Lock newLock() {
+        return new ReentrantLock();
     }
 
     /**

@@ -874,6 +874,11 @@ public record InlayProperties(
      *     compensates. Defaults to no wait, but to 5m with inlay.defaults=2.
      * @param compactHistory Whether the events of a step are stored in one row instead of one row each, which saves writes and space. Enable it
      *     when no instance of 89d4ba38 and no daprd will run these workflows any more, because they cannot read such a history.
+     * @param exclusiveHandlers Whether a signal or update method that waits for an activity or a child keeps the next one waiting.
+     *     Defaults to false, but to true with inlay.defaults=3.
+     * @param strictRuns Whether a workflow stalls when its code waits with a lock of the JDK, or has a catch block for the exception of
+     *     an activity that has failed. Otherwise these cause warnings. It also gives each function of async and each signal or update
+     *     method a thread of its own. Defaults to false, but to true with inlay.defaults=3.
      */
     public record Workflows(
             @DefaultValue("false") boolean daprReminders,
@@ -882,7 +887,7 @@ public record InlayProperties(
             @Nullable Boolean strict,
             @Nullable Boolean interruptActivities,
             @Nullable Duration activityStopTimeout,
-            @DefaultValue("false") boolean compactHistory) {
+            @DefaultValue("false") boolean compactHistory, @Nullable Boolean exclusiveHandlers, @Nullable Boolean strictRuns) {
 
         /** @throws IllegalArgumentException if the retention is not positive, the timeout is negative, or the settings contradict each other */
         @ConstructorBinding
@@ -905,6 +910,12 @@ public record InlayProperties(
         /** Settings with version 1 of the defaults. */
         public Workflows(boolean daprReminders, @Nullable Duration retention, Map<String, WorkflowQueue> queues) {
             this(daprReminders, retention, queues, null, null, null, false);
+        }
+
+        /** Settings without those that version 3 of the defaults changes. */
+        public Workflows(boolean daprReminders, @Nullable Duration retention, Map<String, WorkflowQueue> queues, @Nullable Boolean strict,
+                @Nullable Boolean interruptActivities, @Nullable Duration activityStopTimeout, boolean compactHistory) {
+            this(daprReminders, retention, queues, strict, interruptActivities, activityStopTimeout, compactHistory, null, null);
         }
     }
 

@@ -1,5 +1,6 @@
 package dev.inlay.workflow.internal;
 
+import dev.inlay.protocol.internal.workflow.PurgingParent;
 import com.google.protobuf.Empty;
 import com.google.protobuf.Message;
 import dev.inlay.actor.ActorKey;
@@ -115,8 +116,7 @@ final class Messenger {
     }
 
     /** Returns the number of workflows that were purged. */
-    Mono<Integer> purgeTree(String appId, String instanceId, boolean force) {
-        return call(appId, instanceId, Protocol.PURGE_TREE, purgeHeaders(force, false), Empty.getDefaultInstance())
+    Mono<Integer> purgeTree(String appId, String instanceId, boolean force, PurgingParent parent) { return call(appId, instanceId, Protocol.PURGE_TREE, purgeHeaders(force, false), parent)
                 .flatMap(response -> response.body().toBytes(maxBodySize))
                 .map(body ->
                         Protocol.parse(PurgeInstancesResponse.parser(), body).getDeletedInstanceCount());

@@ -1,5 +1,6 @@
 package dev.inlay.workflow.internal;
 
+import dev.inlay.protocol.internal.workflow.PurgingParent;
 import dev.inlay.protocol.internal.workflow.CreateInstanceRequest;
 import dev.inlay.protocol.internal.workflow.HistoryEvent;
 import dev.inlay.protocol.internal.workflow.RerunWorkflowFromEventRequest;
@@ -37,7 +38,7 @@ record RemoteWorkflows(
     @Override
     public Mono<Integer> purge(String instanceId, boolean withChildren, boolean force) {
         Mono<Integer> purge = withChildren
-                ? messenger.purgeTree(appId, instanceId, force)
+                ? messenger.purgeTree(appId, instanceId, force, PurgingParent.getDefaultInstance())
                 : messenger.purge(appId, instanceId, force, false).thenReturn(1);
         return observer.operation(
                 WorkflowObserver.PURGE,

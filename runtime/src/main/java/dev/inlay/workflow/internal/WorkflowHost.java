@@ -1,5 +1,6 @@
 package dev.inlay.workflow.internal;
 
+import dev.inlay.protocol.internal.workflow.PurgingParent;
 import dev.inlay.actor.ActorKey;
 import dev.inlay.actor.ActorMethodNotFoundException;
 import dev.inlay.actor.ActorTrigger;
@@ -125,12 +126,9 @@ final class WorkflowHost implements ActorHosts.Streaming {
                     actor.checkStops(Protocol.parse(AttemptIds.parser(), request))
                             .map(answer -> Protocol.response(answer.toByteArray()));
                 case Protocol.PURGE ->
-                    send(actor, new Request.Purge(force, false, Protocol.has(request, Protocol.BY_RETENTION)));
+                    send(actor, new Request.Purge(force, false, Protocol.has(request, Protocol.BY_RETENTION), PurgingParent.getDefaultInstance()));
                 case Protocol.PURGE_TREE ->
-                    client.get()
-                            .purgeChildren(key.id(), force)
-                            .flatMap(count -> actor.receive(new Request.Purge(force, true, false))
-                                    .thenReturn(count + 1))
+                    purgeTree(key.id(), actor, force, Protocol.parse(PurgingParent.parser(), request))
                             .map(count -> Protocol.response(PurgeInstancesResponse.newBuilder()
                                     .setDeletedInstanceCount(count)
                                     .build()
@@ -149,7 +147,11 @@ final class WorkflowHost implements ActorHosts.Streaming {
         });
     }
 
-    private static Mono<InvokeResponse> send(WorkflowActor actor, Request request) {
+    private Mono<Integer> purgeTree(String id, WorkflowActor actor, boolean force, PurgingParent parent) {
+ return client.get().descendants().purge(id, force, parent)
+   .flatMap(count -> actor.receive(new Request.Purge(force, true, false, parent)).thenReturn(count + 1)); }
+
+private static Mono<InvokeResponse> send(WorkflowActor actor, Request request) {
         return Protocol.acknowledge(actor.receive(request));
     }
 

@@ -1,5 +1,7 @@
 package dev.inlay.workflow.internal;
 
+import dev.inlay.workflow.internal.core.Run;
+import dev.inlay.protocol.internal.workflow.PurgingParent;
 import dev.inlay.actor.internal.RuntimeActors;
 import dev.inlay.protocol.internal.workflow.CreateInstanceRequest;
 import dev.inlay.protocol.internal.workflow.EventRaisedEvent;
@@ -32,13 +34,14 @@ public final class Workflows implements WorkflowOperations {
     /** Most waits for a workflow in this instance are over before it can move, and so need not watch placement. */
     private static final Duration FOLLOW_DELAY = Duration.ofSeconds(1);
 
-    private static final int MAX_CHILD_PURGES = 8;
+    
 
     private final RuntimeActors actors;
     private final ActorTypes types;
     private final Messenger messenger;
     private final QueuedStarts queuedStarts;
     private final QueuedRetries queuedRetries;
+ private final Descendants descendants;
     private final WorkflowHost host;
     private final Hosting hosting;
     private final StatusWatchers watchers;
@@ -68,6 +71,7 @@ public final class Workflows implements WorkflowOperations {
         this.events = new ClientEvents(types.self().appId(), time);
         this.retries = new ClientRetries(messenger, watchers, time);
         this.queuedRetries = new QueuedRetries(queues, time);
+ this.descendants = new Descendants(this::read, messenger, types.self().appId(), time);
         this.queuedStarts = new QueuedStarts(queues, this, retries.failureAfterClose(), time);
     }
 
@@ -153,45 +157,16 @@ public final class Workflows implements WorkflowOperations {
                                 .setRecurse(withChildren)
                                 .build())
                 : Mono.empty();
-        Mono<Integer> children = withChildren ? retries.patiently(purgeChildren(instanceId, force)) : Mono.just(0);
+        Mono<Integer> children = withChildren ? retries.patiently(descendants.purge(instanceId, force, PurgingParent.getDefaultInstance())) : Mono.just(0);
         Mono<Void> own = ClientRetries.purgedOnce(messenger.purge("", instanceId, force, false));
         Mono<Integer> all =
                 ended.then(children).flatMap(count -> retries.patiently(own).thenReturn(count + 1));
         return observer.operation(WorkflowObserver.PURGE, hosting.evenWithoutWorker(types.workflow(instanceId), all));
     }
 
-    Mono<Integer> purgeChildren(String instanceId, boolean force) {
-        return read(instanceId).flatMap(instance -> {
-            if (!instance.exists()) {
-                return Mono.error(Refusal.NOT_FOUND.exception());
-            } else if (!instance.hasEnded() && !force) {
-                return Mono.error(
-                        (instance.history().stall() == null ? Refusal.NOT_COMPLETED : Refusal.STALLED).exception());
-            }
-            return Flux.fromIterable(instance.history().events())
-                    .filter(HistoryEvent::hasChildWorkflowInstanceCreated)
-                    .filter(child -> !instance.history().isRefusedChild(child.getEventId()))
-                    .distinct(child -> List.of(
-                            child.getRouter().getTargetAppID(),
-                            child.getChildWorkflowInstanceCreated().getInstanceId()))
-                    .flatMap(child -> purgeChild(child, force), MAX_CHILD_PURGES)
-                    .reduce(0, Integer::sum);
-        });
-    }
-
-    private Mono<Integer> purgeChild(HistoryEvent child, boolean force) {
-        String appId = child.getRouter().getTargetAppID();
-        String id = child.getChildWorkflowInstanceCreated().getInstanceId();
-        return messenger
-                .purgeTree(appId, id, force)
-                .onErrorComplete(error -> Refusal.of(error) == Refusal.NOT_FOUND)
-                .onErrorMap(
-                        error -> !messenger.isOwn(appId) && Messenger.hasNoHost(error),
-                        error -> Refusal.RETRY.exception(
-                                "the child '" + id + "' is in the application '" + appId
-                                        + "', which has no workflow worker (cure: start one, or force a purge that is not recursive): ",
-                                error));
-    }
+    Descendants descendants() {
+ return descendants;
+ }
 
     @Override
     public Mono<String> rerun(RerunWorkflowFromEventRequest request) {
@@ -215,10 +190,9 @@ public final class Workflows implements WorkflowOperations {
     public Mono<Void> retry(String instanceId, boolean mayStartOver) {
         return read(instanceId).flatMap(failed -> {
             RetryPlan plan = new RetryPlan(failed);
-            return queuedRetries.retry(
-                    Objects.requireNonNull(failed.run()),
-                    plan,
-                    retries.patiently(messenger.retry(plan.failedRun(mayStartOver))));
+            Run run = Objects.requireNonNull(failed.run());
+ return (mayStartOver ? Mono.<Void>empty() : descendants.checkRepeatsNoStep(plan, "the retry"))
+   .then(Mono.defer(() -> queuedRetries.retry(run, plan, retries.patiently(messenger.retry(run.instance())))));
         });
     }
 

@@ -1,5 +1,6 @@
 package dev.inlay.workflow.internal;
 
+import dev.inlay.workflow.internal.typed.ExecutorSettings;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.inlay.internal.call.CrashCounter;
@@ -77,6 +78,7 @@ final class BeanLab implements AutoCloseable {
     Map<String, QueueSettings> queues = Map.of();
 
     StopPolicy stops = new StopPolicy(null, null);
+ ExecutorSettings executor = ExecutorSettings.UNSET;
     Duration stepTime = Duration.ZERO;
 
     boolean isStrict;
@@ -280,7 +282,7 @@ final class BeanLab implements AutoCloseable {
         int number = lab.instances.indexOf(instance);
         CompiledCode build = builds.get(number);
         instance.contracts.setStrict(isStrict);
-        hosts.put(number, new BeanWorkflows(instance.workflows, INTERFACES, threads));
+        hosts.put(number, new BeanWorkflows(instance.workflows, INTERFACES, threads, executor));
         EmbeddedWorker worker = hosts.get(number)
                 .worker(
                         build == null ? classes : build.workflows(),

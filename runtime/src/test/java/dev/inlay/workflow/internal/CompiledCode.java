@@ -52,7 +52,7 @@ final class CompiledCode extends ClassLoader {
 
     private final Map<String, ByteArrayOutputStream> classFiles = new TreeMap<>();
 
-    private CompiledCode(String source) {
+    private CompiledCode(String source, String debugOption) {
         super(CompiledCode.class.getClassLoader());
         JavaFileObject file = new SimpleJavaFileObject(URI.create("string:///Shop.java"), JavaFileObject.Kind.SOURCE) {
             @Override
@@ -62,14 +62,15 @@ final class CompiledCode extends ClassLoader {
         };
         StringWriter errors = new StringWriter();
         boolean isCompiled = COMPILER.getTask(
-                        errors, new InMemory(), null, List.of("-parameters", "-proc:none"), null, List.of(file))
+                        errors, new InMemory(), null, List.of("-parameters", "-proc:none", debugOption), null, List.of(file))
                 .call();
         assertThat(isCompiled).as("%s", errors).isTrue();
     }
 
     static CompiledCode of(String source) {
-        return BY_SOURCE.computeIfAbsent(source, CompiledCode::new);
-    }
+        return of(source, "-g:lines,source"); }
+
+ static CompiledCode of(String source, String debugOption) { return BY_SOURCE.computeIfAbsent(debugOption + source, absent -> new CompiledCode(source, debugOption)); }
 
     private final class InMemory extends ForwardingJavaFileManager<JavaFileManager> {
 

@@ -126,7 +126,7 @@ class WorkflowCancellationTests {
     }
 
     @Test
-    void eachBranchCleansUpBeforeTheCompensationsAndALaterSignalBeginsNothing() {
+    void eachBranchCleansUpBeforeTheCompensationsAndALaterSignalWithAStepIsRefused() {
         beans.deploy(run -> {
             run.onSignal = item -> run.flow.async(() -> run.shop.echo(item));
             run.flow.onFailure(() -> run.shop.echo("undo"));
@@ -142,7 +142,7 @@ class WorkflowCancellationTests {
         });
         beans.start("w", "");
         beans.cancel("w");
-        beans.signal("w", "late");
+        assertThatThrownBy(() -> beans.signal("w", "late")).hasMessageContaining("is being cancelled");
 
         assertCancelled("clean", "undo");
     }
@@ -151,7 +151,7 @@ class WorkflowCancellationTests {
     @ValueSource(ints = {30, 90})
     void aCompensationGetsTheSignalThatItWaitsFor(int seconds) {
         beans.deploy(run -> {
-            run.onSignal = item -> run.flow.async(() -> run.shop.echo("audit"));
+            run.onSignal = item -> run.flow.uncancellable(() -> run.flow.async(() -> run.shop.echo("audit")));
             run.flow.onFailure(() -> run.shop.echo(run.next()));
             return run.shop.slow("ship").block() + run.shop.echo("bill");
         });
@@ -161,8 +161,7 @@ class WorkflowCancellationTests {
         beans.signal("w", "returned");
 
         assertThatThrownBy(() -> beans.result("w")).hasRootCauseInstanceOf(WorkflowCancellation.class);
-        assertThat(beans.calls).contains("returned").doesNotContain("bill");
-        assertThat(beans.calls.contains("audit")).isEqualTo(seconds > 60);
+        assertThat(beans.calls).contains("returned", "audit").doesNotContain("bill");
     }
 
     @Test

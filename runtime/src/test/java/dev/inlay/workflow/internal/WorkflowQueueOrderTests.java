@@ -258,17 +258,40 @@ class WorkflowQueueOrderTests extends QueueScenarios {
     }
 
     @Test
-    void aSuspendedWorkflowKeepsItsTurn() {
+    void aWorkflowThatIsResumedBeforeItsTurnKeepsIt() {
         deploy(1, null, null, Scripted::next);
         List.of("a", "b", "c").forEach(id -> start(id, id));
-        beans.lab.result(beans.client().suspend("b"));
+        beans.send(beans.client().suspend("b"));
+        beans.send(beans.client().resume("b"));
         beans.signal("a", "");
-        beans.lab.pass(MINUTE);
-        assertThat(running("b", "c")).isEmpty();
-        beans.lab.result(beans.client().resume("b"));
         beans.lab.pass(Duration.ofSeconds(1));
 
         assertThat(running("b", "c")).containsExactly("b");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"1, , false", ", 1, false", "1, 1, false", "1, 2, false", "1, 1, true"})
+    void aWorkflowThatIsSuspendedAtItsTurnLetsTheOthersPass(Integer concurrency, Integer perKey, boolean isCancelled) {
+        deploy(concurrency, perKey, null, Scripted::next);
+        List.of("a", "b", "c", "d").forEach(id -> start(id, "key"));
+        beans.send(beans.client().suspend("b"));
+        beans.signal("b", "kept");
+        if (isCancelled) {
+            beans.cancel("b");
+        }
+        beans.signal("a", "");
+        beans.lab.pass(Duration.ofSeconds(2));
+        assertThat(running("b", "c", "d")).containsExactly("c");
+
+        beans.lab.killAll();
+        beans.send(beans.client().resume("b"));
+        beans.signal("c", "");
+        beans.lab.pass(MINUTE);
+        assertThat(running("b", "d")).containsExactly("d");
+        beans.signal("d", "");
+
+        assertThat(beans.lab.end("b").getOutput().getValue()).isEqualTo(isCancelled ? "" : "\"kept\"");
+        assertNothingIsLeft();
     }
 
     @ParameterizedTest

@@ -235,17 +235,14 @@ class WorkflowRetryTests {
     }
 
     @Test
-    void aFailedChildGetsANewIdAndItsRepeatedFailureDoesNotReachTheRetry() {
+    void aFailedChildContinuesUnderItsIdAndCannotBeRetriedAlone() {
         start(run ->
-                run.input.isEmpty() ? run.flow.child(Script.class).run("ship") : run.shop.echo(run.input) + run.next());
-        repairAndRetry();
+                run.input.isEmpty() ? run.flow.child(Script.class).run("ship") : run.shop.echo("") + run.shop.echo(run.input) + run.next()); awaitFailure();
 
         assertThatThrownBy(() -> lab.result(beans.client().retry("w:0000"))).hasMessageContaining("retry its parent");
-        // Before its purge, a child tells its parent once more.
-        lab.result(beans.client().purge("w:0000"));
-        beans.signal("w:2:0000", "ped");
+        repairAndRetry(); beans.signal("w:0000", "ped");
 
-        assertThat(beans.result("w")).isEqualTo("shipped");
+ assertThat(beans.result("w")).isEqualTo("shipped"); assertThat(beans.calls).containsExactly("ship");
     }
 
     @Test

@@ -1,5 +1,7 @@
 package dev.inlay.workflow.programs;
 
+import java.util.Objects;
+import dev.inlay.workflow.Task;
 import dev.inlay.workflow.Activities;
 import dev.inlay.workflow.Activity;
 import dev.inlay.workflow.Run;
@@ -77,9 +79,16 @@ public class ProgramWorkflow extends Program {
 
     @Override
     String parallel(List<Statement> functions) {
-        return flow.all(functions.stream()
-                        .map(code -> flow.async(() -> execute(code)))
-                        .toList())
-                .toString();
-    }
+        List<Task<String>> tasks = functions.stream().map(code -> start(flow, code)).toList();
+ List<String> results = flow.all(tasks);
+ return System.identityHashCode(tasks.get(0).join()) == System.identityHashCode(results.get(0)) || flow.isReplaying() ? results.toString() : "a copy"; }
+
+ Task<String> start(WorkflowContext context, Statement code) { return context.async(() -> execute(code)); }
+
+ /** Each of its functions waits on a thread, because it uses the result of its last call. */
+ @Workflow public static class WithoutTailCalls extends ProgramWorkflow {
+
+ WithoutTailCalls(WorkflowContext flow, Steps steps) { super(flow, steps); }
+
+ @Override Task<String> start(WorkflowContext context, Statement code) { return context.async(() -> Objects.requireNonNull(execute(code))); } }
 }

@@ -1,5 +1,6 @@
 package dev.inlay.formats;
 
+import dev.inlay.workflow.internal.typed.ExecutorSettings;
 import static dev.inlay.formats.LoadedStore.LIMIT;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -93,8 +94,7 @@ class StoredWorkflowClassTests {
                         : null;
             }
         };
-        BeanWorkflows workflows = new BeanWorkflows(block, interfaces, task -> DetachedThreads.create(task, "workflow")
-                .start());
+        BeanWorkflows workflows = new BeanWorkflows(block, interfaces, task -> DetachedThreads.create(task, "workflow").start(), ExecutorSettings.UNSET);
         block.engine()
                 .embed(workflows.worker(
                         List.of(Importer.class),

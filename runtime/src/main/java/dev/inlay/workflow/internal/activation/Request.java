@@ -1,5 +1,6 @@
 package dev.inlay.workflow.internal.activation;
 
+import dev.inlay.protocol.internal.workflow.PurgingParent;
 import dev.inlay.protocol.internal.workflow.AttemptIds;
 import dev.inlay.protocol.internal.workflow.BackendWorkflowState;
 import dev.inlay.protocol.internal.workflow.HistoryEvent;
@@ -37,8 +38,9 @@ public sealed interface Request {
     /**
      * @param force also if the workflow has not ended
      * @param isWithParent whether the parent is purged too, and so needs no result
+     * @param parent whose child the workflow must be; the default instance for any workflow
      */
-    record Purge(boolean force, boolean isWithParent, boolean isByRetention) implements Request {}
+ record Purge(boolean force, boolean isWithParent, boolean isByRetention, PurgingParent parent) implements Request {}
 
     /** Is acknowledged if the workflow has the result of this task, and refused otherwise. */
     record Inquiry(HistoryEvent task, long generation) implements Request {}

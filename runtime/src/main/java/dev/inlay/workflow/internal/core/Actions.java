@@ -1,5 +1,6 @@
 package dev.inlay.workflow.internal.core;
 
+import dev.inlay.protocol.internal.workflow.Lineage;
 import com.google.protobuf.StringValue;
 import dev.inlay.protocol.internal.workflow.ChildWorkflowInstanceCreatedEvent;
 import dev.inlay.protocol.internal.workflow.CompleteWorkflowAction;
@@ -177,12 +178,12 @@ final class Actions {
      * same.
      */
     static HistoryEvent continuation(
-            CompleteWorkflowAction action, StepNotes notes, Run run, String appId, Instant now) {
+            CompleteWorkflowAction action, StepNotes notes, Run run, @Nullable Lineage lineage, String appId, Instant now) {
         ExecutionStartedEvent.Builder start = run.start().toBuilder()
                 .clearScheduledStartTimestamp()
                 .clearWorkflowSpanID()
                 .clearInput()
-                .clearInlayNotes()
+                .clearInlayNotes().clearInlayResumes()
                 .putAllTags(notes.getTagsMap())
                 .setWorkflowInstance(derived(run.instanceId(), run, "next"));
         if (notes.getRepliesCount() > 0 || !notes.getTicket().isEmpty() || notes.getDeadlineMillis() > 0) {
@@ -193,7 +194,7 @@ final class Actions {
                     .setDeadlineMillis(notes.getDeadlineMillis())
                     .addAllPermits(notes.getPermitsList());
         }
-        if (notes.hasRunCall()) {
+        if (lineage != null) { start.setInlayLineage(lineage); } if (notes.hasRunCall()) {
             start.getInlayNotesBuilder().setRunCall(notes.getRunCall());
         }
         if (action.hasResult()) {

@@ -1,5 +1,7 @@
 package dev.inlay.workflow.internal.core;
 
+import dev.inlay.protocol.internal.workflow.EventRaisedEvent;
+import dev.inlay.protocol.internal.workflow.MethodCall;
 import com.google.protobuf.CodedOutputStream;
 import com.google.protobuf.Timestamp;
 import dev.inlay.protocol.internal.workflow.ActivityResponse;
@@ -30,8 +32,13 @@ public final class Events {
     /** The type of the failure of a task that an access policy forbids. */
     public static final String DENIED = "WorkflowAccessPolicyDenied";
 
-    /** The name of the raised event that cancels a workflow class. */
+    /** Of the events and activities that Inlay itself uses. */
+ public static final String RESERVED_PREFIX = "inlay.";
+
+/** The name of the raised event that cancels a workflow class. */
     public static final String CANCEL = "inlay.cancel";
+
+ public static final EventRaisedEvent CANCELLATION = EventRaisedEvent.newBuilder().setName(CANCEL).setInlayCall(MethodCall.getDefaultInstance()).build();
 
     /** The name of the timer that limits a workflow class. */
     public static final String DEADLINE = "workflow timeout";
@@ -87,7 +94,14 @@ public final class Events {
         return event.getEventRaised().getName().equals(CANCEL);
     }
 
-    /** The id of the task whose result the event is; null for other events. */
+    /** For a raised event: whether it is neither an update nor one of Inlay's own. */
+ public static boolean isSignal(HistoryEvent raised) {
+ return raised.getEventRaised().getInlayCall().getUpdateId().isEmpty() && !raised.getEventRaised().getName().startsWith(RESERVED_PREFIX); }
+
+/** By which a workflow recognizes a raised event that its sender repeats. */
+ public static long fingerprint(HistoryEvent raised) { return RaisedEvents.fingerprint(raised); }
+
+/** The id of the task whose result the event is; null for other events. */
     public static @Nullable Integer resolvedTask(HistoryEvent event) {
         return switch (event.getEventTypeCase()) {
             case TASKCOMPLETED -> event.getTaskCompleted().getTaskScheduledId();

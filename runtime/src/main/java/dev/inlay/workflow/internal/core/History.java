@@ -47,6 +47,8 @@ public final class History {
     private @Nullable String version;
     private boolean isSuspended;
     private boolean isQueued;
+ private boolean holdsCancellation;
+ private long refusedSignal;
     private int nextId;
     private int stallsInARow;
     private long bytes;
@@ -84,7 +86,7 @@ public final class History {
             case EXECUTIONCOMPLETED -> end = end == null ? event : end;
             case EXECUTIONTERMINATED -> termination = termination == null ? event : termination;
             case EXECUTIONSUSPENDED -> isSuspended = true;
-            case EXECUTIONRESUMED -> isSuspended = false;
+            case EXECUTIONRESUMED -> { isSuspended = false; holdsCancellation = false; }
             case WORKFLOWSTARTED -> {
                 addVersion(event.getWorkflowStarted().getVersion());
                 return addNotes(event.getWorkflowStarted().getInlayNotes());
@@ -97,7 +99,7 @@ public final class History {
                 }
             }
             case TIMERCREATED -> addTimeout(event);
-            case EVENTRAISED -> {
+            case EVENTRAISED -> { holdsCancellation |= isSuspended && Events.isCancellation(event);
                 return endTimeout(event.getEventRaised().getName());
             }
             default -> {}
@@ -150,7 +152,7 @@ public final class History {
     }
 
     private List<HistoryEvent> addNotes(StepNotes notes) {
-        stops.putAll(notes.getStoppedTasksMap());
+        refusedSignal = notes.getRefusedSignal(); stops.putAll(notes.getStoppedTasksMap());
         tags.putAll(notes.getTagsMap());
         isQueued = notes.getIsQueued() || (isQueued && !notes.getIsAdmitted());
         if (notes.getCancelledTimersCount() == 0) {
@@ -252,7 +254,13 @@ public final class History {
         return isSuspended;
     }
 
-    int stallsInARow() {
+    /** Whether a cancellation waits for the end of a suspension. */
+ boolean holdsCancellation() { return holdsCancellation; }
+
+ /** The fingerprint of the signal that the last step has refused; 0 if there is none. */
+ long refusedSignal() { return refusedSignal; }
+
+int stallsInARow() {
         return stallsInARow;
     }
 

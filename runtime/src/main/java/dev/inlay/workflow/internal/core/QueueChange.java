@@ -352,8 +352,10 @@ public final class QueueChange {
     /** A workflow that has the admission can still be waiting in its next queue. */
     private static boolean awaits(Instance workflow, String admission) {
         List<HistoryEvent> events = workflow.history().events();
-        return (events.isEmpty() || workflow.history().isQueued())
-                && Stream.concat(events.stream(), workflow.inbox().stream())
+        // One that was suspended has returned its earlier permits.
+ int entry = events.size();
+ while (entry > 0 && !events.get(entry - 1).getTaskScheduled().getName().equals(ReservedSteps.LEAVE_QUEUE)) { entry--; }
+ return (events.isEmpty() || workflow.history().isQueued()) && Stream.concat(events.stream().skip(entry), workflow.inbox().stream())
                         .noneMatch(event ->
                                 event.getEventRaised().getInput().getValue().equals(admission));
     }

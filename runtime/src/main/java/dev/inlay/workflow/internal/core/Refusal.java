@@ -20,7 +20,10 @@ public enum Refusal {
     /** Nothing speaks against another attempt. */
     RETRY("the workflow is not ready, try again");
 
-    private final String ending;
+    /** Begins the message of {@link #ENDED} for a workflow that has not ended yet. */
+ public static final String ENDING = "it is being cancelled or is about to end, so for this signal ";
+
+private final String ending;
 
     Refusal(String ending) {
         this.ending = ending;

@@ -20,7 +20,7 @@ public final class Restart {
                 .addFingerprints(RaisedEvents.fingerprint(start))
                 .addTimes(now.getEpochSecond())
                 .build();
-        return new Commit(ended.generation() + 1, List.of(), List.of(start), null, recent);
+        return new Commit(ended.generation() + 1, List.of(), List.of(Lineages.replacing(ended, start)), null, recent);
     }
 
     /** For {@link WithStart}. It can follow the end at once, when the senders of the last updates have not read their replies yet. */

@@ -1,5 +1,6 @@
 package dev.inlay.workflow.internal.core;
 
+import dev.inlay.protocol.internal.workflow.ParentInstanceInfo;
 import dev.inlay.protocol.internal.workflow.ExecutionStartedEvent;
 import dev.inlay.protocol.internal.workflow.HistoryEvent;
 import dev.inlay.protocol.internal.workflow.OrchestrationStatus;
@@ -22,7 +23,7 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>A history does not say which activities have undone others. So the retry resumes at a failure only if no activity or child has begun
  * since: that is a course which the first run could have taken itself. Any other workflow starts over. Either way, the code gets the
- * signals and updates of the discarded steps again.
+ * signals and updates of the discarded steps again. A failed child of a workflow class in this application is retried in the same way.
  */
 public final class RetryPlan {
 
@@ -44,12 +45,13 @@ public final class RetryPlan {
     private final List<HistoryEvent> discarded;
     private final WorkflowInstance next;
 
+ /** By which its retried parent resumes a child; null for a workflow without a parent. */
+ private final @Nullable ExecutionStartedEvent resumption;
+
     /** @throws WorkflowException unless a retry {@link #isPossible} */
-    public RetryPlan(Instance failed) {
-        Run last = failed.run();
-        if (last == null) {
-            throw Refusal.NOT_FOUND.exception();
-        } else if (!isPossible(failed)) {
+    public RetryPlan(Instance failed) { this(failed, null); }
+
+ private RetryPlan(Instance failed, @Nullable ExecutionStartedEvent resumption) { Run last = failed.run(); if (last == null) { throw Refusal.NOT_FOUND.exception(); } else if (resumption == null && !isPossible(failed)) {
             throw Refusal.INVALID.exception(
                     last.start().hasParentInstance()
                             ? "a child workflow cannot be retried on its own (cure: retry its parent): "
@@ -60,13 +62,25 @@ public final class RetryPlan {
         History history = LastAttempts.movedBeforeFailure(failed.history());
         List<HistoryEvent> events = history.events();
         // The queue has forgotten a workflow that has ended while it waited.
-        int cut = history.isQueued() ? 0 : stepOfFailure(history);
+        // And nobody would wait for the permits of a child.
+ int cut = history.isQueued() || (resumption != null && hasEnteredQueue(last, events)) ? 0 : stepOfFailure(history); this.resumption = resumption;
         this.failed = failed;
         this.run = last;
         this.kept = events.subList(0, cut);
         this.discarded = events.subList(cut, events.size());
-        this.next = Actions.derived(failed.id(), last, "retry");
-    }
+        this.next = resumption == null ? Actions.derived(failed.id(), last, "retry") : resumption.getWorkflowInstance(); }
+
+ /** For the start of a child. Null unless that resumes this workflow, which the same task of its parent has started before. */
+ public static @Nullable RetryPlan ofChild(Instance ended, ExecutionStartedEvent start) {
+ Run run = ended.run();
+ ParentInstanceInfo parent = start.getParentInstance();
+ boolean resumes = start.getInlayResumes() && run != null
+   && ended.history().status() == OrchestrationStatus.ORCHESTRATION_STATUS_FAILED
+   && run.start().getParentInstance().getTaskScheduledId() == parent.getTaskScheduledId()
+   && run.start().getParentInstance().getWorkflowInstance().getInstanceId().equals(parent.getWorkflowInstance().getInstanceId())
+   && Events.agree(run.start().getInlayLineage().getRoot(), start.getInlayLineage().getRoot());
+ return resumes ? new RetryPlan(ended, start) : null;
+ }
 
     /** The parent of a child has acted on its failure. */
     public static boolean isPossible(Instance instance) {
@@ -134,18 +148,27 @@ public final class RetryPlan {
         return kept.isEmpty();
     }
 
-    /**
-     * The run that has failed.
-     *
-     * @throws WorkflowException if steps would run again without the caller's consent
-     */
-    public WorkflowInstance failedRun(boolean mayStartOver) {
-        if (!mayStartOver && startsOver() && discarded.stream().anyMatch(RetryPlan::isWork)) {
-            throw Refusal.INVALID.exception(
-                    "the retry would start over and repeat all steps, also those that were not undone (cure: allow that with mayStartOver, or with --start-over in the CLI): ",
-                    null);
-        }
-        return run.instance();
+    /** Whether steps of this workflow itself would run again. */
+    public boolean repeatsSteps() {
+        return startsOver() && discarded.stream().anyMatch(RetryPlan::isWork);
+    }
+
+    /** The starts of the children that have run and failed, as the retry would send them. None if it starts over. */
+    public List<SideEffect> startsOfChildren(Instant now) {
+        return SideEffectPlanner.all(new Instance(failed.id(), commit(now))).stream()
+                .filter(start -> start.kind() == SideEffect.Kind.START_CHILD && !failed.history().isRefusedChild(start.event().getEventId()))
+                .toList();
+    }
+
+    /** The id that a child among {@link #startsOfChildren} has had in the failed run. */
+    public String formerIdOf(SideEffect start) {
+        return Objects.requireNonNull(failed.history().task(start.event().getEventId())).getChildWorkflowInstanceCreated().getInstanceId();
+    }
+
+    /** Whether a workflow that begins anew in the place of this one would repeat steps. */
+    public static boolean hasSteps(Instance ended) {
+        return ended.generation() > 1 || ended.history().events().stream().anyMatch(event -> event.hasChildWorkflowInstanceCreated()
+                || (event.hasTaskCompleted() && isWork(Objects.requireNonNullElse(ended.history().task(event.getTaskCompleted().getTaskScheduledId()), event))));
     }
 
     public Commit commit(Instant now) {
@@ -188,9 +211,7 @@ public final class RetryPlan {
     private HistoryEvent freshStart(Instant now) {
         HistoryEvent.Builder event =
                 Objects.requireNonNull(failed.start()).toBuilder().setTimestamp(Events.timestamp(now));
-        event.getExecutionStartedBuilder()
-                .setInlayIsRetried(true)
-                .setWorkflowInstance(next)
+        retried(event.getExecutionStartedBuilder()).setWorkflowInstance(next)
                 .clearScheduledStartTimestamp()
                 .setInlayNotes(StepNotes.newBuilder()
                         .setTimeoutMillis(run.start().getInlayNotes().getTimeoutMillis())
@@ -201,7 +222,14 @@ public final class RetryPlan {
         return event.build();
     }
 
-    private List<HistoryEvent> resumedHistory(History before, Instant now) {
+    private ExecutionStartedEvent.Builder retried(ExecutionStartedEvent.Builder start) {
+ if (Lineages.isKept(run)) {
+ int retries = resumption == null ? run.start().getInlayLineage().getRetries() + 1 : resumption.getInlayLineage().getRetries();
+ start.setInlayLineage(Lineages.after(run, failed.history().events()).setRetries(retries)); }
+ if (resumption != null) { start.setParentInstance(resumption.getParentInstance()); }
+ return start.setInlayIsRetried(true); }
+
+private List<HistoryEvent> resumedHistory(History before, Instant now) {
         Set<Integer> repeated = new HashSet<>();
         Map<String, String> newCallIds = new HashMap<>();
         Map<Integer, Integer> newTaskIds = new HashMap<>();
@@ -228,10 +256,10 @@ public final class RetryPlan {
             HistoryEvent.Builder copy = event.toBuilder();
             if (event.hasExecutionStarted()) {
                 ExecutionStartedEvent.Builder start =
-                        copy.getExecutionStartedBuilder().setInlayIsRetried(true);
+                        retried(copy.getExecutionStartedBuilder());
                 start.getWorkflowInstanceBuilder().setExecutionId(next.getExecutionId());
                 start.getInlayNotesBuilder().setFirstExecutionId(run.firstExecutionId());
-                if (hasEnteredQueue()) {
+                if (hasEnteredQueue(run, kept)) {
                     // The failed run may still be returning the permits of its own ticket.
                     start.getInlayNotesBuilder().setTicket(Events.executionId(next));
                 }
@@ -255,9 +283,7 @@ public final class RetryPlan {
         return events;
     }
 
-    private boolean hasEnteredQueue() {
-        return !run.start().getInlayNotes().getTicket().isEmpty()
-                || kept.stream()
+    private static boolean hasEnteredQueue(Run run, List<HistoryEvent> events) { return !run.start().getInlayNotes().getTicket().isEmpty() || events.stream()
                         .anyMatch(event ->
                                 event.getWorkflowStarted().getInlayNotes().getIsAdmitted());
     }
@@ -270,8 +296,8 @@ public final class RetryPlan {
 
     private void beginAgain(HistoryEvent.Builder task, Instant now) {
         if (task.hasTimerCreated()) {
-            Events.restartTimer(task, now);
-        } else if (task.getChildWorkflowInstanceCreated()
+            Events.restartTimer(task, now); } else if (task.getChildWorkflowInstanceCreated().hasInlayRunCall() && task.getRouter().getTargetAppID().isEmpty()) {
+ task.getChildWorkflowInstanceCreatedBuilder().setInlayResumes(true); } else if (task.getChildWorkflowInstanceCreated()
                 .getInstanceId()
                 .equals(ChildIds.of(failed.id(), failed.generation(), task.getEventId()))) {
             task.getChildWorkflowInstanceCreatedBuilder()

@@ -1,5 +1,6 @@
 package dev.inlay.workflow.internal.typed;
 
+import dev.inlay.codec.internal.ValueComparison;
 import dev.inlay.workflow.Task;
 import dev.inlay.workflow.WorkflowFailure;
 import java.util.function.Function;
@@ -16,6 +17,11 @@ final class AsyncTask<T extends @Nullable Object> extends Joinable<T> {
     private final Branch branch;
     private final boolean isProtected;
     private Function<String, @Nullable Object> reader = json -> null;
+ private @Nullable Object value;
+ private boolean isRead;
+
+ /** Whether the run is known to rely on getting the same object again. */
+ private boolean isShared;
 
     /** What the function has thrown before it has waited. */
     private @Nullable Exception earlyFailure;
@@ -53,9 +59,7 @@ final class AsyncTask<T extends @Nullable Object> extends Joinable<T> {
 
     private void run(Supplier<T> function, boolean hasResult) {
         try {
-            T value = function.get();
-            parts.abort().check();
-            returned(value, parts.version().useAfterReturn(branch, hasResult, value));
+            T result = function.get(); parts.abort().check(); returned(result, parts.version().useAfterReturn(branch, hasResult, result));
         } catch (Throwable thrown) {
             parts.abort().check();
             if (!branch.hasWaited && !thrown.equals(branch.thrown) && thrown instanceof Exception early) {
@@ -71,8 +75,7 @@ final class AsyncTask<T extends @Nullable Object> extends Joinable<T> {
         }
     }
 
-    private void returned(T value, ResultUse use) {
-        reader = json -> value;
+    private void returned(T returned, ResultUse use) { reader = json -> returned;
         if (use == ResultUse.OTHER) {
             complete("");
             return;
@@ -131,13 +134,23 @@ final class AsyncTask<T extends @Nullable Object> extends Joinable<T> {
         } else if (outcome.hasFailed()) {
             parts.cancellation().throwIfInterrupted(isProtected, outcome);
         }
-        return (T) reader.apply(outcome.json());
-    }
+        return (T) valueOf(parts.jsonOf(outcome)); }
+
+ /** Version 2 of the executor reads the result of a tail call again for each join. */
+ private @Nullable Object valueOf(String json) {
+ if (!isRead || !parts.version().isThird()) {
+   value = reader.apply(json);
+   isRead = true;
+ } else if (!isShared && ValueComparison.differ(value, reader.apply(json))) {
+   isShared = parts.version().usesThird();
+ }
+ return value;
+ }
 
     @Override
     public void cancel() {
         flow.beforeChange();
-        parts.cancellation().cancelTask(branch);
+        parts.cancellation().cancelOnRequest(branch);
     }
 
     /** The run can complete before this task has ended. */

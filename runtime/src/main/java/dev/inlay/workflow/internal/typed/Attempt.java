@@ -253,4 +253,7 @@ public final class Attempt implements ActivityContext {
         byte[] json = progress == null ? null : progress.get();
         return json == null ? null : codec.decode(json, type);
     }
+
+/** Of the run; empty if it is not known. */
+ String executionId() { return activity.executionId(); }
 }

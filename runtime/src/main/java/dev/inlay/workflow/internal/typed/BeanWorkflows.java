@@ -26,8 +26,7 @@ public final class BeanWorkflows {
     private final Recorder recorder;
 
     /** @param threads starts a thread for each task, or has an idle one */
-    public BeanWorkflows(LazyWorkflows block, Proxies proxies, Executor threads) {
-        this(block, proxies, threads, false, ReplayMode.ON_CACHE_MISS, AnnotationReader.PLAIN);
+    public BeanWorkflows(LazyWorkflows block, Proxies proxies, Executor threads, ExecutorSettings settings) { this(block, proxies, threads, false, settings, ReplayMode.ON_CACHE_MISS, AnnotationReader.PLAIN);
     }
 
     /** @param isStrict the value of {@code inlay.workflows.strict} */
@@ -35,14 +34,13 @@ public final class BeanWorkflows {
             LazyWorkflows block,
             Proxies proxies,
             Executor threads,
-            boolean isStrict,
-            ReplayMode replays,
+            boolean isStrict, ExecutorSettings settings, ReplayMode replays,
             AnnotationReader annotations) {
         BlockContext context = block.context();
         this.block = block;
         Values codec = new Values(context.json(), context.app().appId(), isStrict);
         this.catalog =
-                new Catalog(proxies, codec, threads, annotations, new WorkflowContracts(block.contracts(), codec));
+                new Catalog(proxies, codec, threads, annotations, new WorkflowContracts(block.contracts(), codec), settings);
         this.executions =
                 new Executions(catalog, replays == ReplayMode.ON_CACHE_MISS, context.maxBodySize(), context.time());
         this.recorder = new Recorder(catalog, context.maxBodySize() / 2);

@@ -44,6 +44,9 @@ final class Branch {
     /** Whether the cancellation of its parent spares it. */
     final boolean isProtected;
 
+    /** The handler that it is or belongs to, unless that has opted out of {@link HandlerExclusion}. */
+    private final @Nullable Branch exclusiveHandler;
+
     /** Those that have not ended, or that have open calls or children themselves. */
     final Set<Branch> children = new LinkedHashSet<>();
 
@@ -59,6 +62,12 @@ final class Branch {
     boolean hasWaited;
     boolean hasEnded;
     boolean isCompensating;
+
+    /** Whether it is in {@code await} or {@code sleep}. */
+    boolean awaitsCondition;
+
+    /** How often it has taken a {@link BranchLock} without releasing it. */
+    int locks;
 
     /** Whether it is suspended in an uncancellable block, or before the end of a {@code finally} block. */
     boolean hasUnfinishedCleanup;
@@ -91,6 +100,7 @@ final class Branch {
         this.code = code;
         this.isProtected = isProtected;
         this.isCompensating = kind == Kind.ASYNC && parent != null && parent.isCompensating;
+ this.exclusiveHandler = code instanceof WorkflowClass.Handler method ? (method.isConcurrent() ? null : this) : (parent == null ? null : parent.exclusiveHandler);
     }
 
     void interrupt(Supplier<WorkflowFailure> failure) {
@@ -114,7 +124,10 @@ final class Branch {
                 .orElse(true);
     }
 
-    boolean belongsToHandler() {
+    /** Null also after the end of that handler, whose tasks then are like those of the {@code @Run} method. */
+ @Nullable Branch exclusiveHandler() { return exclusiveHandler == null || exclusiveHandler.hasEnded ? null : exclusiveHandler; }
+
+boolean belongsToHandler() {
         return lineage().anyMatch(branch -> branch.kind == Kind.HANDLER);
     }
 

@@ -40,7 +40,17 @@ final class Branches {
         }
     }
 
-    private record Waiter(BooleanSupplier condition, Branch branch) {}
+    /** Gets the raised events. */
+ interface Receiver {
+
+ /** Whether the event would start a handler that takes part in {@link HandlerExclusion}. */
+ boolean isExclusive(HistoryEvent raised);
+
+ /** @param isOvertaken whether a cancellation has come while the event was waiting */
+ void receive(HistoryEvent raised, boolean isOvertaken);
+ }
+
+ private record Waiter(BooleanSupplier condition, Branch branch) {}
 
     final Branch root = new Branch(Branch.Kind.RUN, null, "", false);
 
@@ -49,7 +59,9 @@ final class Branches {
     private final ExecutorVersion version;
     private final Executor threads;
     private final Set<Object> waitingCode;
-    private final Consumer<HistoryEvent> onRaised;
+    private final Receiver receiver;
+ private final RunChecks checks;
+ private final HandlerExclusion exclusion;
     private final Lock exit = new ReentrantLock();
 
     /** Without the root. */
@@ -59,8 +71,11 @@ final class Branches {
     private final Deque<Runnable> ready = new ArrayDeque<>();
     private final List<Waiter> waiters = new ArrayList<>();
 
-    /** The raised events that wait for one of too many branches to end. */
+    /** The raised events that wait for an exclusive handler, or for one of too many branches to end. */
     private final Deque<HistoryEvent> backlog = new ArrayDeque<>();
+
+ /** How many of them have come before the last cancellation. */
+ private int overtaken;
 
     private Branch current = root;
     private @Nullable Object workflow;
@@ -75,13 +90,15 @@ final class Branches {
             ExecutorVersion version,
             Executor threads,
             Set<Object> waitingCode,
-            Consumer<HistoryEvent> onRaised) {
+            RunChecks checks, Receiver receiver) {
         this.dispatcher = dispatcher;
         this.abort = abort;
         this.version = version;
         this.threads = threads;
         this.waitingCode = waitingCode;
-        this.onRaised = onRaised;
+        this.checks = checks;
+ this.receiver = receiver;
+ this.exclusion = new HandlerExclusion(version, checks);
     }
 
     void setWorkflow(Object created) {
@@ -112,11 +129,17 @@ final class Branches {
         return hasSuspendedHandlers() || !backlog.isEmpty();
     }
 
-    /** @param body throws nothing but an {@link Abort.Signal} */
+    boolean hasBacklog() { return !backlog.isEmpty(); }
+
+ /** The workflow is cancelled or has timed out. */
+ void overtakeBacklog() { overtaken = backlog.size(); exclusion.release(); }
+
+ /** Whether a branch waits for a condition, which a message may fulfil. */
+ boolean awaitsCondition() { return waiters.stream().anyMatch(waiter -> waiter.branch().awaitsCondition); }
+
+/** @param body throws nothing but an {@link Abort.Signal} */
     void start(Branch branch, Runnable body) {
-        running.add(branch);
-        Objects.requireNonNull(branch.parent).children.add(branch);
-        if (waitingCode.contains(branch.code)) {
+        checkLocks(); running.add(branch); Objects.requireNonNull(branch.parent).children.add(branch); if (version.startsThreadForEachBranch() || waitingCode.contains(branch.code)) {
             Coroutine coroutine = new Coroutine(abort, exit);
             branch.coroutine = coroutine;
             switchTo(branch, () -> coroutine.start(threads, body));
@@ -126,8 +149,7 @@ final class Branches {
     }
 
     private void switchTo(Branch branch, Runnable code) {
-        Branch outer = current;
-        current = branch;
+        Branch outer = current; current = branch; exclusion.enter(branch);
         try {
             code.run();
         } finally {
@@ -140,7 +162,10 @@ final class Branches {
         switchTo(branch, Objects.requireNonNull(branch.coroutine)::resume);
     }
 
-    void end(Branch branch) {
+    private void checkLocks() { if (workflow != null) { checks.beforeOtherCodeRuns(workflow); } }
+
+ void end(Branch branch) {
+ if (branch.locks > 0) { throw abort.misuse("ends a signal, an update or a function of WorkflowContext.async that holds a lock (cure: unlock it in a finally block)"); }
         branch.hasEnded = true;
         running.remove(branch);
         branch.prune();
@@ -172,7 +197,7 @@ final class Branches {
             waitUntil(outcome::isDone);
         } else {
             checkMayWait();
-            after(outcome, () -> resume(branch));
+            after(outcome, () -> { if (exclusion.blocks(branch)) { waiters.add(new Waiter(() -> true, branch)); } else { resume(branch); } });
             suspend(branch);
         }
     }
@@ -181,8 +206,7 @@ final class Branches {
     void waitUntil(BooleanSupplier condition) {
         checkMayWait();
         if (current.kind == Branch.Kind.RUN) {
-            while (!holds(condition)) {
-                if (!runOthers()) {
+            while (!holds(condition)) { checkLocks(); if (!runOthers()) {
                     applyNextEvent();
                     runOthers();
                 }
@@ -240,16 +264,13 @@ final class Branches {
             throw abort.raise(new Restart());
         } else if (Thread.holdsLock(Objects.requireNonNull(workflow))) {
             throw abort.misuse(
-                    "waits in a synchronized method or block, which would block its other branches (cure: remove synchronized, since only one of them runs at a time)");
+                    "waits in a synchronized method or block, which would block its other branches (cure: WorkflowContext.newLock)");
         } else if (suspended == MAX_THREADS) {
             throw abort.misuse(
                     "has more than " + MAX_THREADS
                             + " functions of WorkflowContext.async, signals and updates that wait at a time (cure: start them in batches, or use child workflows)");
         }
-        version.requireCurrent();
-        branch.hasWaited = true;
-        branch.hasUnfinishedCleanup =
-                branch.uncancellable > 0 || CallStack.ofThread().hasUnfinishedCleanup();
+        checkLocks(); version.requireSecond(); branch.hasWaited = true; branch.hasUnfinishedCleanup = branch.uncancellable > 0 || version.hasUnfinishedCleanup(CallStack.ofThread());
         countSuspended(branch, 1);
         coroutine.suspend();
         abort.check();
@@ -278,28 +299,38 @@ final class Branches {
 
     private @Nullable Runnable nextReady() {
         for (int i = 0; ready.isEmpty() && i < waiters.size(); i++) {
-            if (holds(waiters.get(i).condition())) {
+            if (holds(waiters.get(i).condition()) && !exclusion.blocks(waiters.get(i).branch())) {
                 Branch branch = waiters.remove(i).branch();
                 return () -> resume(branch);
             }
         }
-        return ready.poll();
+        return ready.isEmpty() && exclusion.releaseUnlessBusy() ? nextReady() : ready.poll();
     }
 
     private void applyNextEvent() {
         boolean isFull = isRootThrottled || isSaturated(suspendedHandlers, Branch::belongsToHandler);
-        HistoryEvent event = isFull || backlog.isEmpty() ? dispatcher.nextEvent() : backlog.remove();
+        if (!isFull && !backlog.isEmpty() && !isExcluded(backlog.element())) {
+            boolean isOvertaken = overtaken > 0;
+            overtaken -= isOvertaken ? 1 : 0;
+            receiver.receive(backlog.remove(), isOvertaken);
+            return;
+        }
+        HistoryEvent event = dispatcher.nextEvent();
         while (!event.hasEventRaised()) {
             if (dispatcher.resolve(event)) {
                 return;
             }
             event = dispatcher.nextEvent();
         }
-        if (isFull && !Events.isCancellation(event)) {
+        if (!Events.isCancellation(event) && (isFull || isExcluded(event))) {
             backlog.add(event);
         } else {
-            onRaised.accept(event);
+            receiver.receive(event, false);
         }
+    }
+
+    private boolean isExcluded(HistoryEvent raised) {
+        return suspendedHandlers > 0 && receiver.isExclusive(raised) && exclusion.blocksOthers();
     }
 
     /** Releases the threads. Their code can take no further step. */

@@ -37,7 +37,7 @@ final class CallFailures {
                         workflow
                                 + "exists already (cure: another id; after its end, a purge or StartOptions.replaceEnded)",
                         cause);
-            case ENDED -> new WorkflowCallException(Reason.ENDED, workflow + "has ended", cause);
+            case ENDED -> new WorkflowCallException(Reason.ENDED, workflow + (Refusal.messageOf(cause).contains(Refusal.ENDING) ? "is being cancelled or is about to end, so it cannot act on the signal" : "has ended"), cause);
             case NOT_COMPLETED ->
                 new WorkflowCallException(
                         Reason.NOT_ENDED, workflow + "has not ended (cure: cancel or terminate it first)", cause);

@@ -34,8 +34,10 @@ final class CallSites {
     /**
      * @param isCleanup whether the call is in a {@code finally} block, or closes a resource of a {@code try}
      * @param precedesCleanup whether it is in the {@code try} that has such a cleanup
+     * @param lacksLines whether both were found by the order of the calls alone
+     * @param catches the classes in the {@code catch} blocks around it, the innermost first
      */
-    record Site(int offset, ResultUse use, boolean isCleanup, boolean precedesCleanup) {}
+    record Site(int offset, ResultUse use, boolean isCleanup, boolean precedesCleanup, boolean lacksLines, List<String> catches) {}
 
     private record Key(String method, int line, String callee) {}
 
@@ -169,7 +171,7 @@ final class CallSites {
                         List<Call> inTry = ranges.stream()
                                 .flatMap(range -> between(range.start, range.end))
                                 .toList();
-                        List<Call> inFinally = first.type == null ? copiesOfFinally(first, inTry) : List.of();
+                        List<Call> inFinally = first.type == null ? copiesOfFinally(ranges, inTry) : List.of();
                         covered.addAll(inTry);
                         cleanup.addAll(inFinally);
                         if (!inFinally.isEmpty()
@@ -183,9 +185,15 @@ final class CallSites {
                                 call.offset(),
                                 covered.contains(call) ? ResultUse.OTHER : ResultUse.of(call.instruction(), this),
                                 cleanup.contains(call) || resources.contains(targetOf(call)),
-                                beforeCleanup.contains(call)));
-            }
-        }
+                                beforeCleanup.contains(call), call.key().line() == NO_LINE && resources.isEmpty(), catchesAround(call))); } }
+
+ private List<String> catchesAround(Call call) {
+   int index = instructions.indexOf(call.instruction());
+   return tryCatchBlocks.stream()
+      .filter(range -> range.type != null && instructions.indexOf(range.start) < index && index < instructions.indexOf(range.end))
+      .map(range -> range.type.replace('/', '.'))
+      .toList();
+ }
 
         /** The calls that close the resources of a {@code try}. In the copy for exceptions, {@code addSuppressed} follows them. */
         private Set<String> resources() {
@@ -204,17 +212,25 @@ final class CallSites {
         }
 
         /** A compiler copies the block to each exit of the {@code try}. Only the copy for exceptions is marked, but the others have its lines. */
-        private List<Call> copiesOfFinally(TryCatchBlockNode range, List<Call> inTry) {
-            Set<Key> keys = between(range.handler, endOfHandler(range.handler))
-                    .map(Call::key)
-                    .filter(key -> key.line() != NO_LINE)
-                    .collect(Collectors.toSet());
+        private List<Call> copiesOfFinally(List<TryCatchBlockNode> ranges, List<Call> inTry) {
+ TryCatchBlockNode range = ranges.get(0);
+ List<Call> marked = between(range.handler, endOfHandler(range.handler)).toList();
+ Set<Key> keys = marked.stream().map(Call::key).filter(key -> key.line() != NO_LINE).collect(Collectors.toSet());
+ if (keys.isEmpty()) {
+   return Stream.concat(marked.stream(), ranges.stream().flatMap(each -> copyAt(each.end, marked))).toList();
+ }
             return between(range.start, instructions.getLast())
                     .filter(call -> keys.contains(call.key()) && !inTry.contains(call))
                     .toList();
         }
 
-        /** Where the handler throws its exception again; if it never does, its first jump or exit. */
+        /** Without line numbers: each copy begins where a range of the {@code try} ends. */
+ private Stream<Call> copyAt(AbstractInsnNode exit, List<Call> marked) {
+   List<Call> next = between(exit, instructions.getLast()).limit(marked.size()).toList();
+   return next.stream().map(Call::key).toList().equals(marked.stream().map(Call::key).toList()) ? next.stream() : Stream.empty();
+ }
+
+/** Where the handler throws its exception again; if it never does, its first jump or exit. */
         private static AbstractInsnNode endOfHandler(AbstractInsnNode handler) {
             if (ResultUse.after(handler) instanceof VarInsnNode store) {
                 for (AbstractInsnNode next = store.getNext(); next != null; next = next.getNext()) {

@@ -1,5 +1,6 @@
 package dev.inlay.workflow.internal.typed;
 
+import java.util.function.BooleanSupplier;
 import java.lang.StackWalker.StackFrame;
 import java.lang.reflect.Method;
 import java.util.List;
@@ -67,29 +68,38 @@ record CallStack(String callee, List<StackFrame> frames) {
         return uses.size() == 1 ? uses.get(0) : ResultUse.OTHER;
     }
 
-    boolean isCleanup() {
-        return hasFrame(CallSites.Site::isCleanup);
+    /** @param withoutLines whether a {@code finally} block in a class without line numbers counts */
+    boolean isCleanup(BooleanSupplier withoutLines) {
+        return hasFrame(CallSites.Site::isCleanup, withoutLines);
     }
 
-    boolean hasUnfinishedCleanup() {
-        return hasFrame(site -> site.isCleanup() || site.precedesCleanup());
+    boolean hasUnfinishedCleanup(BooleanSupplier withoutLines) {
+        return hasFrame(site -> site.isCleanup() || site.precedesCleanup(), withoutLines);
     }
 
-    private boolean hasFrame(Predicate<CallSites.Site> test) {
+    private boolean hasFrame(Predicate<CallSites.Site> test, BooleanSupplier withoutLines) {
         for (int i = 0; i < frames.size(); i++) {
-            StackFrame frame = frames.get(i);
-            if (CallSites.of(frame.getDeclaringClass()).hasCleanup()) {
-                List<CallSites.Site> inLine = sitesOf(i);
-                List<CallSites.Site> exact = inLine.stream()
-                        .filter(site -> site.offset() == frame.getByteCodeIndex())
-                        .toList();
-                if (!inLine.isEmpty()
-                        && (exact.isEmpty() ? inLine : exact).stream().allMatch(test)) {
+            if (CallSites.of(frames.get(i).getDeclaringClass()).hasCleanup()) {
+                List<CallSites.Site> sites = possibleSitesOf(i);
+                if (!sites.isEmpty() && sites.stream().allMatch(test) && (!sites.get(0).lacksLines() || withoutLines.getAsBoolean())) {
                     return true;
                 }
             }
         }
         return false;
+    }
+
+    /** The names of the classes that the frame with this index catches, the innermost first. */
+    List<String> catchesOf(int index) {
+        List<List<String>> all = possibleSitesOf(index).stream().map(CallSites.Site::catches).distinct().toList();
+        return all.size() == 1 ? all.get(0) : List.of();
+    }
+
+    /** One, unless an agent has moved the instructions and the line has several such calls. */
+    private List<CallSites.Site> possibleSitesOf(int index) {
+        List<CallSites.Site> inLine = sitesOf(index);
+        List<CallSites.Site> exact = inLine.stream().filter(site -> site.offset() == frames.get(index).getByteCodeIndex()).toList();
+        return exact.isEmpty() ? inLine : exact;
     }
 
     private List<CallSites.Site> sitesOf(int index) {

@@ -1,5 +1,11 @@
 package dev.inlay.workflow.internal.typed;
 
+import java.util.Set;
+import java.util.EnumSet;
+import java.util.Deque;
+import java.util.ArrayDeque;
+import dev.inlay.workflow.ActivityFailure;
+import dev.inlay.workflow.ChildWorkflowFailure;
 import dev.inlay.protocol.internal.workflow.StopReason;
 import dev.inlay.workflow.TaskCancellation;
 import dev.inlay.workflow.WorkflowCancellation;
@@ -21,16 +27,31 @@ import org.jspecify.annotations.Nullable;
  */
 final class Cancellation {
 
-    private final Run run;
+    private enum Reason { CANCELLATION, TIMEOUT }
+
+ private record FailedSignal(WorkflowFailure failure) implements Supplier<WorkflowFailure> {
+
+ @Override public WorkflowFailure get() { return failure; }
+
+ /** Whether a {@code catch} would take it for the failure of its own step. */
+ boolean isOfStep() { return failure instanceof ActivityFailure || failure instanceof ChildWorkflowFailure || failure instanceof TaskCancellation; }
+ }
+
+ private final Run run;
     private final Journal journal;
     private final Dispatcher dispatcher;
     private final Branches branches;
     private final ExecutorVersion version;
+ private final Set<Reason> reasons = EnumSet.noneOf(Reason.class);
+
+ /** What the {@code @Run} method gets after its present interruption, if it goes on. */
+ private final Deque<Supplier<WorkflowFailure>> laterInterruptions = new ArrayDeque<>(0);
 
     /** Null until the workflow is cancelled or has timed out. */
     private @Nullable Supplier<WorkflowFailure> ofWorkflow;
 
     private boolean isStopping;
+ private boolean isEnding;
 
     Cancellation(Run run, Journal journal, Dispatcher dispatcher, Branches branches, ExecutorVersion version) {
         this.run = run;
@@ -41,11 +62,11 @@ final class Cancellation {
     }
 
     void cancelWorkflow() {
-        cancelAll(() -> new WorkflowCancellation(run.instanceId()));
+        cancelAll(Reason.CANCELLATION, () -> new WorkflowCancellation(run.instanceId()));
     }
 
     void timeOut() {
-        cancelAll(Cancellation::timeout);
+        cancelAll(Reason.TIMEOUT, Cancellation::timeout);
     }
 
     static WorkflowFailure timeout() {
@@ -54,16 +75,21 @@ final class Cancellation {
     }
 
     /** A caller that repeats its request must not abort what the code does about the first one. */
-    private void cancelAll(Supplier<WorkflowFailure> failure) {
-        if (ofWorkflow == null) {
-            ofWorkflow = failure;
+    private void cancelAll(Reason reason, Supplier<WorkflowFailure> failure) {
+ if (reasons.add(reason) && (ofWorkflow == null || (!isEnding && version.usesThird()))) { ofWorkflow = failure; branches.overtakeBacklog();
             stop(
                     reach(branches.root, branch -> true),
                     failure,
                     inCurrentVersion(StopReason.STOP_REASON_WORKFLOW_CANCELLED));
-            branches.root.interruption = failure;
-        }
-    }
+            interruptRoot(failure); } }
+
+ /** Ahead of the failures of signals, so that a workflow which catches nothing ends as cancelled. */
+ private void interruptRoot(Supplier<WorkflowFailure> failure) {
+ Supplier<WorkflowFailure> pending = branches.root.interruption;
+ boolean isNext = pending == null || pending instanceof FailedSignal;
+ if (pending != null) { laterInterruptions.addFirst(isNext ? pending : failure); }
+ branches.root.interruption = isNext ? failure : pending;
+ }
 
     private StopReason inCurrentVersion(StopReason reason) {
         return version.cancelsAllWork() ? reason : StopReason.STOP_REASON_NONE;
@@ -73,21 +99,21 @@ final class Cancellation {
         return ofWorkflow != null;
     }
 
-    void cancelTask(Branch task) {
-        if (!task.hasEnded && !task.wasInterrupted) {
-            task.isCancelled = true;
-            stop(
-                    reach(task, branch -> !branch.wasInterrupted),
-                    TaskCancellation::new,
-                    StopReason.STOP_REASON_TASK_CANCELLED);
-        }
-    }
+    void cancelTask(Branch task) { if (!task.hasEnded && !task.wasInterrupted) { stopTask(task, branch -> !branch.wasInterrupted); } }
+
+ /** For {@code Task.cancel}. Under strict runs, it also reaches a function that has survived another reason to stop. */
+ void cancelOnRequest(Branch task) {
+ if (!task.hasEnded && task.wasInterrupted && task.interruption == null && !task.isCancelled && version.isStrict()) {
+   stopTask(task, branch -> branch.interruption == null && !branch.isCancelled);
+ } else { cancelTask(task); }
+ }
+
+ private void stopTask(Branch task, Predicate<Branch> isIncluded) { task.isCancelled = true; stop(reach(task, isIncluded), TaskCancellation::new, StopReason.STOP_REASON_TASK_CANCELLED); }
 
     /** A signal method has failed. The {@code @Run} method gets the failure at its next step, but not in a compensation. */
     void failRoot(WorkflowFailure failure) {
         if (branches.root.interruption == null) {
-            branches.root.interruption = () -> failure;
-        }
+            branches.root.interruption = new FailedSignal(failure); } else { laterInterruptions.add(new FailedSignal(failure)); }
         if (!branches.root.isCompensating) {
             stopWork(false);
         }
@@ -95,7 +121,7 @@ final class Cancellation {
 
     /** @param endsRun otherwise signal and update methods go on */
     void stopWork(boolean endsRun) {
-        isStopping = endsRun;
+        isStopping = endsRun; isEnding |= endsRun;
         List<Branch> reached = reach(branches.root, branch -> !branch.wasInterrupted);
         reached.removeIf(branch -> !endsRun && branch.kind == Branch.Kind.HANDLER);
         stop(reached, TaskCancellation::new, inCurrentVersion(StopReason.STOP_REASON_UNWANTED));
@@ -105,9 +131,20 @@ final class Cancellation {
         isStopping = false;
     }
 
-    /** A message after the cancellation begins no work until the code cleans up, which may depend on that message. */
-    void passOnTo(Branch late) {
-        if (ofWorkflow != null && version.cancelsAllWork() && (isStopping || branches.root.isInterrupted())) {
+    /** Whether the run has failed, and only cleans up. */
+ boolean isEnding() { return isEnding; }
+
+ /** Whether the workflow is cancelled, and its code has not begun to clean up. */
+ boolean forbidsWork() { return ofWorkflow != null && version.cancelsAllWork() && (isStopping || branches.root.isInterrupted()); }
+
+ /** Whether a cancellation would stop a step or a wait of this branch or its tasks. */
+ boolean wouldStop(Branch top) {
+ List<Branch> reached = reach(top, branch -> true);
+ return !callsOf(reached).isEmpty() || reached.stream().anyMatch(branch -> !branch.hasEnded && branch.calls.isEmpty() && branch.uncancellable == 0);
+ }
+
+ /** A message after the cancellation begins no work until the code cleans up, which may depend on that message. */
+ void passOnTo(Branch late) { if (ofWorkflow != null && forbidsWork()) {
             late.isLate = true;
             late.interrupt(ofWorkflow);
         }
@@ -145,7 +182,7 @@ final class Cancellation {
 
     private boolean spares(boolean isProtected) {
         if (isProtected) {
-            version.requireCurrent();
+            version.requireSecond();
         }
         return isProtected;
     }
@@ -174,7 +211,7 @@ final class Cancellation {
     private boolean withdraw(OpenCall call) {
         boolean isWithdrawn = journal.withdraw(call.work().taskId());
         if (isWithdrawn) {
-            version.requireCurrent();
+            version.requireSecond();
         }
         return isWithdrawn;
     }
@@ -200,21 +237,24 @@ final class Cancellation {
         branches.root.calls.forEach(OpenCall::isProtected);
     }
 
-    void throwIfInterrupted() {
-        throwIfInterrupted(false, null);
-    }
+    /** For a wait. */
+ void throwIfInterrupted() { throwIfInterrupted(false, null, version::isStrict); }
 
     /** @param failed the task whose exception the code would get otherwise */
-    void throwIfInterrupted(boolean isProtected, @Nullable Outcome failed) {
-        Branch branch = branches.current();
+    void throwIfInterrupted(boolean isProtected, @Nullable Outcome failed) { throwIfInterrupted(isProtected, failed, version::usesThird); }
+
+ /** @param hidesClass whether the failure of a signal's step loses its class here. Around a wait, released code may catch it on purpose */
+ private void throwIfInterrupted(boolean isProtected, @Nullable Outcome failed, BooleanSupplier hidesClass) { Branch branch = branches.current();
         if (branch.isInterrupted() && !dispatcher.isReadOnly() && !spares(isProtected)) {
             if (branch.kind != Branch.Kind.RUN) {
-                version.requireCurrent();
+                version.requireSecond();
             }
             WorkflowFailure failure =
                     Objects.requireNonNull(branch.interruption).get();
-            branch.interruption = null;
-            branch.thrown = failure;
+            if (branch.interruption instanceof FailedSignal signal && signal.isOfStep() && hidesClass.getAsBoolean()) {
+ failure = new WorkflowFailure(failure.type(), Failures.messageOf(failure), failure); }
+ boolean hasNext = branch.kind == Branch.Kind.RUN && !laterInterruptions.isEmpty() && version.usesThird();
+ branch.interruption = hasNext ? laterInterruptions.remove() : null; branch.thrown = failure;
             branch.replaced = failed;
             throw failure;
         }

@@ -28,8 +28,10 @@ final class Catalog {
     private final Executor threads;
     private final AnnotationReader annotations;
     private final WorkflowContracts contracts;
+    private final ExecutorSettings settings;
     private final Recorder recorder = new Recorder(this, Integer.MAX_VALUE);
     private final Set<Object> waitingCode = ConcurrentHashMap.newKeySet();
+    private final Set<String> warnings = ConcurrentHashMap.newKeySet();
     private final Map<Class<?>, WorkflowClass> described = new ConcurrentHashMap<>();
     private final Map<Class<?>, Object> activityProxies = new ConcurrentHashMap<>();
 
@@ -44,12 +46,8 @@ final class Catalog {
 
     private volatile Map<String, QueueSettings> queues = Map.of();
 
-    Catalog(
-            Proxies proxies,
-            Values codec,
-            Executor threads,
-            AnnotationReader annotations,
-            WorkflowContracts contracts) {
+    Catalog(Proxies proxies, Values codec, Executor threads, AnnotationReader annotations, WorkflowContracts contracts, ExecutorSettings settings) {
+        this.settings = settings;
         this.contracts = contracts;
         this.annotations = annotations;
         this.proxies = proxies;
@@ -66,8 +64,7 @@ final class Catalog {
     }
 
     /** @throws InvalidWorkflowException if a class cannot be used */
-    void host(List<Class<?>> workflows, Set<Class<?>> activitiesWithBeans, Map<String, QueueSettings> settings) {
-        queues = Map.copyOf(settings);
+    void host(List<Class<?>> workflows, Set<Class<?>> activitiesWithBeans, Map<String, QueueSettings> limits) { queues = Map.copyOf(limits);
         localActivities = Set.copyOf(activitiesWithBeans);
         for (Class<?> each : workflows) {
             WorkflowClass type = describe(each);
@@ -172,10 +169,7 @@ final class Catalog {
     /** By the highest version of the class. Null if there is none, or if it has no queue. */
     @Nullable QueueRoute queueRouteOf(Run run) {
         WorkflowClass type = queues.isEmpty() ? null : find(run.name(), "");
-        QueueSettings settings = type == null ? null : queueOf(type);
-        return type == null || settings == null
-                ? null
-                : settings.route(type.queue(), run.start().getTagsMap());
+        QueueSettings limits = type == null ? null : queueOf(type); return type == null || limits == null ? null : limits.route(type.queue(), run.start().getTagsMap());
     }
 
     boolean hosts(String name) {
@@ -245,5 +239,14 @@ final class Catalog {
 
     Values codec() {
         return codec;
+    }
+
+    ExecutorSettings settings() {
+        return settings;
+    }
+
+    /** Those that {@link RunChecks} has logged. They name only classes and fields, so the code limits their number. */
+    Set<String> warnings() {
+        return warnings;
     }
 }

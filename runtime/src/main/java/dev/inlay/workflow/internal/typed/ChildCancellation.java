@@ -1,5 +1,8 @@
 package dev.inlay.workflow.internal.typed;
 
+import dev.inlay.workflow.internal.core.Run;
+import dev.inlay.workflow.internal.core.Events;
+import dev.inlay.protocol.internal.workflow.WorkflowInstance;
 import dev.inlay.codec.JsonText;
 import dev.inlay.workflow.Activities;
 import dev.inlay.workflow.Activity;
@@ -24,25 +27,25 @@ interface ChildCancellation {
     }
 
     static ActivityBean bean(LazyWorkflows block, WorkflowClient client) {
-        ChildCancellation bean = id -> isChildOf(Attempt.current().workflowId(), id, block)
+        ChildCancellation bean = id -> isChildOf(Attempt.current().workflowId(), Attempt.current().executionId(), id, block)
                 .flatMap(isChild -> isChild ? client.cancel(id) : Mono.empty())
                 .onErrorComplete(error -> error instanceof WorkflowCallException refused
                         && refused.reason() == WorkflowCallException.Reason.ENDED);
         return new ActivityBean(ChildCancellation.class, bean, method -> null);
     }
 
-    /** The id that a parent has chosen may belong to another workflow. */
-    private static Mono<Boolean> isChildOf(String parentId, String id, LazyWorkflows block) {
-        return block.engine()
-                .client()
-                .read(id)
-                .mapNotNull(Instance::run)
-                .map(run -> run.start()
-                        .getParentInstance()
-                        .getWorkflowInstance()
-                        .getInstanceId()
-                        .equals(parentId))
-                .switchIfEmpty(
-                        Mono.error(() -> new IllegalStateException("the child '" + id + "' has not started yet")));
+    /** The id that a parent has chosen may belong to another workflow. If that has ended, the child may be about to replace it. */
+    private static Mono<Boolean> isChildOf(String parentId, String executionId, String id, LazyWorkflows block) {
+        return block.engine().client().read(id)
+                .mapNotNull(found -> {
+                    Run run = found.run();
+                    if (run == null) {
+                        return null;
+                    }
+                    WorkflowInstance parent = run.start().getParentInstance().getWorkflowInstance();
+                    boolean isChild = parent.getInstanceId().equals(parentId) && Events.agree(Events.executionId(parent), executionId);
+                    return isChild || !found.hasEnded() ? Boolean.valueOf(isChild) : null;
+                })
+                .switchIfEmpty(Mono.error(() -> new IllegalStateException("the child '" + id + "' has not started yet")));
     }
 }

@@ -1,5 +1,8 @@
 package dev.inlay.workflow.internal.typed;
 
+import java.util.List;
+import java.util.ArrayList;
+import dev.inlay.protocol.internal.workflow.HistoryEvent;
 import dev.inlay.protocol.internal.workflow.UpdateReply;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -11,10 +14,11 @@ import java.util.Set;
  *
  * @param rejected the updates that have thrown an exception, by their places among the raised events
  * @param postponed the tasks whose results would end the run before it has seen an accepted signal
+ * @param refused the signals whose senders are refused. The step ends before the last one, which is the earliest
  */
-record Corrections(Map<Integer, UpdateReply> rejected, Set<Integer> postponed) {
+record Corrections(Map<Integer, UpdateReply> rejected, Set<Integer> postponed, List<HistoryEvent> refused) {
 
     Corrections() {
-        this(new HashMap<>(), new HashSet<>());
+        this(new HashMap<>(), new HashSet<>(), new ArrayList<>(0));
     }
 }

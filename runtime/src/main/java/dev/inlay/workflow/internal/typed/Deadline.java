@@ -1,5 +1,6 @@
 package dev.inlay.workflow.internal.typed;
 
+import dev.inlay.protocol.internal.workflow.HistoryEvent;
 import dev.inlay.protocol.internal.workflow.CreateTimerAction;
 import dev.inlay.protocol.internal.workflow.StepNotes;
 import dev.inlay.protocol.internal.workflow.TimerCreatedEvent;
@@ -23,6 +24,7 @@ final class Deadline {
     private long dueMillis;
 
     private boolean isOpen;
+ private int timer;
 
     Deadline(Run run, RunParts parts) {
         this.given = run.start().getInlayNotes();
@@ -35,9 +37,8 @@ final class Deadline {
         if (left != null) {
             dueMillis = journal.now().plus(left).toEpochMilli();
             isOpen = true;
-            parts.version().requireCurrent();
-            parts.dispatcher()
-                    .beginTimer(
+            parts.version().requireSecond();
+            timer = parts.dispatcher().beginTimer(
                             left,
                             CreateTimerAction.newBuilder()
                                     .setName(Events.DEADLINE)
@@ -55,15 +56,15 @@ final class Deadline {
         parts.cancellation().timeOut();
     }
 
-    /** Whether its timer is running. */
+    boolean isFiredBy(HistoryEvent event) { return isOpen && event.hasTimerFired() && event.getTimerFired().getTimerId() == timer; }
+
+/** Whether its timer is running. */
     boolean isOpen() {
         return isOpen;
     }
 
     private static @Nullable Duration recorded(Journal journal) {
-        TimerCreatedEvent timer = journal.nextRecorded().getTimerCreated();
-        return timer.getName().equals(Events.DEADLINE)
-                ? Duration.between(journal.now(), Events.instant(timer.getFireAt()))
+        TimerCreatedEvent next = journal.nextRecorded().getTimerCreated(); return next.getName().equals(Events.DEADLINE) ? Duration.between(journal.now(), Events.instant(next.getFireAt()))
                 : null;
     }
 

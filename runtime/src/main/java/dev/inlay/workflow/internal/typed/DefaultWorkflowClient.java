@@ -1,5 +1,6 @@
 package dev.inlay.workflow.internal.typed;
 
+import dev.inlay.workflow.internal.core.Events;
 import dev.inlay.codec.TypeRef;
 import dev.inlay.internal.call.AdmittedCall;
 import dev.inlay.internal.failure.CallerErrors;
@@ -167,11 +168,7 @@ final class DefaultWorkflowClient implements WorkflowClient {
 
     @Override
     public Mono<Void> cancel(String id) {
-        EventRaisedEvent event = EventRaisedEvent.newBuilder()
-                .setName(Messages.CANCEL)
-                .setInlayCall(MethodCall.getDefaultInstance())
-                .build();
-        return call(id, workflows -> deliveries.send(id, workflows.raised(id, event), Mono.empty()));
+        return call(id, workflows -> deliveries.send(id, workflows.raised(id, Events.CANCELLATION), Mono.empty()));
     }
 
     @Override
@@ -251,7 +248,7 @@ final class DefaultWorkflowClient implements WorkflowClient {
         Optional<UpdateReply> reply = Restart.replies(instance)
                 .filter(each -> each.getId().equals(updateId))
                 .findFirst();
-        if (reply.isEmpty() && instance.hasEnded()) {
+        if (reply.map(found -> found.getErrorType().equals(Messages.TOO_LATE)).orElseGet(instance::hasEnded)) {
             throw Refusal.ENDED.exception();
         }
         return reply.orElse(null);

@@ -27,6 +27,7 @@ final class Dispatcher {
     private final Map<Integer, Consumer<HistoryEvent>> open = new HashMap<>();
     private boolean isReadOnly;
     private int replacements;
+ private long changes;
 
     /** @param awaitEvents returns when the journal has more */
     Dispatcher(Journal journal, Abort abort, LastSignals lastSignals, Runnable awaitEvents) {
@@ -84,8 +85,8 @@ final class Dispatcher {
 
     /** Returns false if a retry overwrites the task. A replay does not have such a result, so no code may run because of it. */
     boolean resolve(HistoryEvent result) {
-        int before = replacements;
-        int task = Objects.requireNonNull(Events.resolvedTask(result));
+        if (result.hasExecutionResumed()) { return true; }
+ int before = replacements; int task = Objects.requireNonNull(Events.resolvedTask(result));
         journal.checkIsBegun(task);
         Consumer<HistoryEvent> waiting = open.remove(task);
         if (waiting != null) {
@@ -120,5 +121,9 @@ final class Dispatcher {
             throw abort.misuse(
                     "takes a step in a condition, a @Query method or WorkflowContext.once (cure: only read fields there)");
         }
+ changes++; }
+
+ /** Grows whenever the code takes a step, waits, or uses its context for more than reading. */
+ long changes() { return changes;
     }
 }

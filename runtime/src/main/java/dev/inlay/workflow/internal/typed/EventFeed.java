@@ -1,5 +1,6 @@
 package dev.inlay.workflow.internal.typed;
 
+import java.util.function.Predicate;
 import dev.inlay.protocol.internal.workflow.HistoryEvent;
 import dev.inlay.workflow.internal.core.Events;
 import java.time.Instant;
@@ -29,6 +30,7 @@ final class EventFeed {
     final Set<String> reachedPatches = new HashSet<>();
 
     private Instant now = Instant.EPOCH;
+ private Predicate<HistoryEvent> bypassesSuspension = event -> false;
     private boolean isReplaying = true;
     private boolean isSuspended;
     private boolean isHistoryLong;
@@ -52,7 +54,10 @@ final class EventFeed {
         }
     }
 
-    /** The next start, result or raised event; null if there is none yet. */
+    /** @param events those that the executor gets during a suspension, or as its end */
+ void letBypassSuspension(Predicate<HistoryEvent> events) { bypassesSuspension = events; }
+
+/** The next start, result or raised event; null if there is none yet. */
     @Nullable HistoryEvent next() {
         while (isSuspended || held.isEmpty()) {
             HistoryEvent event = poll();
@@ -63,12 +68,11 @@ final class EventFeed {
                 isHistoryLong = event.getWorkflowStarted().getInlayNotes().getIsHistoryLong();
                 reachedPatches.addAll(event.getWorkflowStarted().getVersion().getPatchesList());
             } else if (event.hasExecutionSuspended() || event.hasExecutionResumed()) {
-                isSuspended = event.hasExecutionSuspended();
-            } else if (event.hasExecutionCompleted()) {
+                boolean hasResumed = isSuspended && event.hasExecutionResumed();
+ isSuspended = event.hasExecutionSuspended();
+ if (hasResumed && bypassesSuspension.test(event)) { return event; } } else if (event.hasExecutionCompleted()) {
                 throw abort.mismatch("the history has its end where the code waits");
-            } else if (event.hasExecutionStarted() || event.hasEventRaised() || Events.resolvedTask(event) != null) {
-                held.add(event);
-            }
+            } else if (event.hasExecutionStarted() || event.hasEventRaised() || Events.resolvedTask(event) != null) { if (isSuspended && bypassesSuspension.test(event)) { return event; } held.add(event); }
         }
         return held.remove();
     }

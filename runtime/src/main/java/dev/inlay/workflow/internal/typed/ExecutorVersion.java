@@ -1,5 +1,7 @@
 package dev.inlay.workflow.internal.typed;
 
+import java.util.Set;
+import java.util.HashSet;
 import dev.inlay.codec.CodecException;
 import dev.inlay.codec.internal.ValueComparison;
 import dev.inlay.internal.call.ReturnStyle;
@@ -9,34 +11,85 @@ import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
- * All that differs between the versions of the executor. A run keeps version 1 for good once an instance with only that version has taken one of
- * its steps. Such an instance can take over a run of version 2 until the run relies on a difference. Only for the code of the workflow.
+ * All that differs between the versions of the executor. A run keeps a lower version for good once an instance with only that version has taken one
+ * of its steps. Such an instance can take over a run of a higher version until the run relies on a difference. Only for the code of the workflow.
  */
 final class ExecutorVersion {
 
-    static final int CURRENT = 2;
+    static final int CURRENT = 3;
 
-    /** Among the values of {@code once}. It is no JSON, so version 1 stalls whether or not the code asks for a value. */
-    static final String REQUIREMENT = "needs_executor_2";
+    /** Among the values of {@code once}, before a version. It is no JSON, so a lower version stalls whether or not the code asks for a value. */
+    static final String REQUIREMENT = "needs_executor_";
 
     private final boolean isFirst;
+    private final boolean isThird;
+    private final ExecutorSettings settings;
     private final Journal journal;
     private final Abort abort;
-    private boolean isRequired;
+    private final Set<String> requirements;
 
-    ExecutorVersion(Recording recording, Journal journal, Abort abort) {
-        this.isFirst = recording.hasFirstExecutor;
-        this.isRequired = recording.requiresExecutor;
+    /** The settings that the run has once done without, by their requirements. */
+    private final Set<String> declined = new HashSet<>(0);
+
+    private boolean requiresSecond;
+
+    ExecutorVersion(Recording recording, ExecutorSettings settings, Journal journal, Abort abort) {
+        this.isFirst = recording.executor == 1;
+        this.isThird = recording.executor >= 3;
+        this.requirements = recording.requirements;
+        this.requiresSecond = requirements.contains(REQUIREMENT + 2);
+        this.settings = settings;
         this.journal = journal;
         this.abort = abort;
     }
 
     /** The run does something that version 1 would do in another way. */
-    void requireCurrent() {
-        if (!isFirst && !isRequired) {
-            isRequired = true;
-            journal.notes().addValues(REQUIREMENT);
+    void requireSecond() {
+        if (!isFirst && !requiresSecond) {
+            requiresSecond = true;
+            journal.notes().addValues(REQUIREMENT + 2);
         }
+    }
+
+    /** Whether the run has the corrections of version 3, for code that then calls {@link #usesThird} where they make a difference. */
+    boolean isThird() {
+        return isThird;
+    }
+
+    /** Whether the run does now what version 2 would do in another way. */
+    boolean usesThird() {
+        if (isThird && requirements.add(REQUIREMENT + 3)) {
+            journal.notes().addValues(REQUIREMENT + 3);
+        }
+        return isThird;
+    }
+
+    /** For a handler that has to wait for another one, if so. */
+    boolean excludesHandlers() {
+        return follows(REQUIREMENT + "3_exclusive_handlers", settings.excludesHandlers());
+    }
+
+    /** For a place where {@code inlay.workflows.strict-runs} changes the steps. */
+    boolean isStrict() {
+        return follows(REQUIREMENT + "3_strict_runs", settings.isStrict());
+    }
+
+    /** The first place where a setting matters decides for the whole run, so that the setting can be changed. */
+    private boolean follows(String requirement, boolean isSet) {
+        if (requirements.contains(requirement)) {
+            return true;
+        } else if (!isThird || !isSet || journal.isReplaying() || declined.contains(requirement)) {
+            declined.add(requirement);
+            return false;
+        }
+        requirements.add(requirement);
+        journal.notes().addValues(requirement);
+        return true;
+    }
+
+    /** Otherwise a branch that never waits runs on the thread of its parent, and sees its thread-locals and locks. */
+    boolean startsThreadForEachBranch() {
+        return isThird && settings.isStrict();
     }
 
     /** Version 1 gives each call in a function a placeholder, whatever the function does with it. */
@@ -60,7 +113,7 @@ final class ExecutorVersion {
             if (isFirst) {
                 throw refusal("makes " + branch.tailCalls.size() + " calls");
             }
-            requireCurrent();
+            requireSecond();
             return ResultUse.OTHER;
         }
         Branch.TailCall call = branch.tailCalls.get(0);
@@ -69,7 +122,7 @@ final class ExecutorVersion {
             return ResultUse.DISCARDED;
         } else if (!isFirst) {
             if (call.use() == ResultUse.DISCARDED && signature.hasResult()) {
-                requireCurrent();
+                requireSecond();
             }
             return call.use();
         } else if (Objects.equals(returned, call.placeholder()) || (!signature.hasResult() && returned != null)) {
@@ -86,10 +139,10 @@ final class ExecutorVersion {
                         + " in WorkflowContext.async, which a run of an earlier release of Inlay cannot do (cure: return the result of one call as it is, until this run has ended)");
     }
 
-    /** Version 1 cancels a call in a {@code finally} block like any other. */
-    boolean isCleanup(CallStack stack) {
-        return !isFirst && stack.isCleanup();
-    }
+    /** Version 1 cancels a call in a {@code finally} block like any other, and so does version 2 in a class without line numbers. */
+ boolean isCleanup(CallStack stack) { return !isFirst && stack.isCleanup(this::usesThird); }
+
+ boolean hasUnfinishedCleanup(CallStack stack) { return stack.hasUnfinishedCleanup(this::usesThird); }
 
     /** In version 1, tasks begin although a cancellation is stored, and a run completes although a cancellation has stopped a task. */
     boolean cancelsAllWork() {
@@ -109,7 +162,7 @@ final class ExecutorVersion {
     /** Version 1 lets the order of the list decide among the tasks of {@code any} that have ended. */
     <T> T winner(T firstInList, T firstToEnd) {
         if (!firstInList.equals(firstToEnd)) {
-            requireCurrent();
+            requireSecond();
         }
         return isFirst ? firstInList : firstToEnd;
     }
@@ -119,7 +172,7 @@ final class ExecutorVersion {
         if (isFirst) {
             loser.children.forEach(child -> child.setAwaited(child.isAwaited()));
         } else if (!loser.children.isEmpty()) {
-            requireCurrent();
+            requireSecond();
         }
         loser.setAwaited(false);
     }
@@ -132,7 +185,7 @@ final class ExecutorVersion {
         String source = run.start().getWorkflowInstance().getInstanceId();
         String salt = journal.uuid(source.equals(run.instanceId()) ? "" : "/" + run.instanceId());
         if (!salt.isEmpty()) {
-            requireCurrent();
+            requireSecond();
         }
         return salt;
     }
@@ -144,7 +197,7 @@ final class ExecutorVersion {
 
     /** Version 1 reads with the application's mapper as it is: times in UTC, sets in hash order, and an inherited {@code List<T>} as maps. */
     <T> @Nullable T read(byte[] json, Type type, Values values) {
-        if (isRequired && !isFirst) {
+        if (requiresSecond && !isFirst) {
             return values.decode(json, type);
         }
         T ofFirst;
@@ -154,7 +207,7 @@ final class ExecutorVersion {
         } catch (CodecException unreadable) {
             // Version 1 cannot have gone on with this value, so its runs may read it, too.
             T value = values.decode(json, type);
-            requireCurrent();
+            requireSecond();
             return value;
         }
         if (isFirst) {
@@ -162,7 +215,7 @@ final class ExecutorVersion {
         }
         T value = values.decode(json, type);
         if (ValueComparison.differ(ofFirst, value)) {
-            requireCurrent();
+            requireSecond();
         }
         return value;
     }

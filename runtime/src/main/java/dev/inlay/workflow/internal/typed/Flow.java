@@ -1,5 +1,6 @@
 package dev.inlay.workflow.internal.typed;
 
+import java.util.concurrent.locks.Lock;
 import dev.inlay.codec.CodecException;
 import dev.inlay.internal.contract.NotUnderstoodException;
 import dev.inlay.protocol.internal.workflow.RunCall;
@@ -249,7 +250,17 @@ final class Flow implements WorkflowContext {
 
     @Override
     public void await(BooleanSupplier condition) {
-        beforeStep();
+ awaitCondition(() -> { waitUntil(condition); return true; }); }
+
+ /** Other handlers run meanwhile, because one of them may fulfil the condition. */
+ private boolean awaitCondition(BooleanSupplier wait) {
+ beforeChange();
+ Branch branch = branches.current();
+ branch.awaitsCondition = true;
+ try { return wait.getAsBoolean(); } finally { branch.awaitsCondition = false; }
+ }
+
+ void waitUntil(BooleanSupplier condition) { beforeStep();
         checkIsNotContinuing();
         cancellation.waitUnlessInterrupted(condition);
         afterWait(condition);
@@ -265,8 +276,9 @@ final class Flow implements WorkflowContext {
     }
 
     @Override
-    public boolean await(Duration timeout, BooleanSupplier condition) {
-        beforeStep();
+    public boolean await(Duration timeout, BooleanSupplier condition) { return awaitCondition(() -> waitUntil(timeout, condition)); }
+
+ boolean waitUntil(Duration timeout, BooleanSupplier condition) { beforeStep();
         branches.checkMayWait();
         checkIsNotContinuing();
         if (dispatcher.readOnly(condition::getAsBoolean)) {
@@ -325,6 +337,8 @@ final class Flow implements WorkflowContext {
         return branches.hasOpenMessages();
     }
 
+ @Override public Lock newLock() { checkThread(); return new BranchLock(this, branches); }
+
     @Override
     public <T extends @Nullable Object> List<T> all(List<? extends Task<? extends T>> all) {
         checkThread();
@@ -344,7 +358,7 @@ final class Flow implements WorkflowContext {
         if (some.isEmpty()) {
             throw misuse("waits for any of no tasks (expected: at least one)");
         }
-        await(() -> some.stream().anyMatch(Task::isDone));
+        waitUntil(() -> some.stream().anyMatch(Task::isDone));
         for (Task<?> task : some) {
             if (task instanceof AsyncTask<?> own) {
                 own.release();

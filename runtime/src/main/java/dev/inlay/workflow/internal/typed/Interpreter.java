@@ -23,7 +23,7 @@ import org.jspecify.annotations.Nullable;
 import reactor.core.Exceptions;
 
 /** Runs the code of one run of a workflow on the thread of its caller: first on the history, then on each further step. It has no clock, and no input or output. */
-final class Interpreter implements AutoCloseable {
+final class Interpreter implements AutoCloseable, Branches.Receiver {
 
     /** Who has the further events. */
     interface Engine {
@@ -52,6 +52,7 @@ final class Interpreter implements AutoCloseable {
     private final Cancellation cancellation;
     private final RunEnd runEnd;
     private final Messages messages;
+ private final LateMessages lateMessages;
     private final Flow flow;
     private final QueueEntry queue;
     private final LastSignals lastSignals;
@@ -71,22 +72,19 @@ final class Interpreter implements AutoCloseable {
         this.type = VersionChoice.of(catalog, run, recording.version);
         this.runReader = catalog.readerOf(type, type.runHandler());
         this.journal = new Journal(recording, abort);
-        ExecutorVersion version = new ExecutorVersion(recording, journal, abort);
+        ExecutorVersion version = new ExecutorVersion(recording, catalog.settings(), journal, abort);
+ RunChecks checks = new RunChecks(type, catalog.settings(), catalog.warnings(), journal, abort);
         this.codec = new RunCodec(catalog.codec(), version);
         this.lastSignals = new LastSignals(journal, recording, version, abort);
         this.dispatcher = new Dispatcher(journal, abort, lastSignals, this::awaitEvents);
         this.branches =
-                new Branches(dispatcher, abort, version, this::onNewThread, catalog.waitingCode(), this::raised);
+                new Branches(dispatcher, abort, version, this::onNewThread, catalog.waitingCode(), checks, this);
         this.failures = new FailureAnswers(type, recording, journal, abort, catalog.contracts());
         this.tasks = new Tasks(run, journal, dispatcher, branches, version, failures);
         this.cancellation = new Cancellation(run, journal, dispatcher, branches, version);
         this.runEnd = new RunEnd(run, journal, branches, cancellation, version);
         RunParts parts = new RunParts(
-                type, abort, journal, version, dispatcher, branches, tasks, cancellation, runEnd, failures);
-        this.messages = new Messages(
-                run,
-                parts,
-                codec,
+                type, abort, journal, version, dispatcher, branches, tasks, cancellation, runEnd, failures, checks); this.lateMessages = new LateMessages(parts); this.messages = new Messages( run, parts, lateMessages, codec,
                 catalog.contracts(),
                 recording,
                 added.corrections().rejected());
@@ -98,8 +96,10 @@ final class Interpreter implements AutoCloseable {
     }
 
     private void beginStep(NewEvents added) {
-        journal.events().add(added);
-        lastSignals.beginStep(added.corrections());
+        NewEvents taken = added.taken();
+ HistoryEvent refused = added.refusedSignal();
+ if (refused != null) { journal.notes().setRefusedSignal(Events.fingerprint(refused)).setUnseenEvents(added.events().size() - taken.events().size()); }
+ journal.events().add(taken); lateMessages.beginStep(taken); lastSignals.beginStep(added.corrections());
     }
 
     private void onNewThread(Runnable branch) {
@@ -131,7 +131,7 @@ final class Interpreter implements AutoCloseable {
                 deadline.passOn();
             } else {
                 queue.leave();
-                lastSignals.end(run.instanceId());
+                lastSignals.end(run.instanceId(), queue.deferred());
             }
             journal.end(end);
             failures.checkAllRepeated();
@@ -149,15 +149,15 @@ final class Interpreter implements AutoCloseable {
             branches.setWorkflow(workflow);
             HistoryEvent start = dispatcher.nextEvent();
             deadline.begin();
-            queue.enter();
+            queue.enter(deadline::isFiredBy);
             lastSignals.beforeRunMethod(branches);
             return invoke(start.getExecutionStarted().getInput().getValue());
         } catch (WorkflowFailure failure) {
             journal.events().putBack(forNextRun);
             flow.fail();
             if (!cancellation.isCancelled() && lastSignals.hasWaited()) {
-                lastSignals.retakeStepIfNeeded();
-            }
+                lastSignals.retakeStepIfNeeded(); }
+ while (lastSignals.deliverAfterFailure(branches)) { flow.fail(); }
             return CompleteWorkflowAction.newBuilder()
                     .setFailureDetails(failures.detailsOf(failure))
                     .setWorkflowStatus(
@@ -170,7 +170,7 @@ final class Interpreter implements AutoCloseable {
     private CompleteWorkflowAction.Builder invoke(String input) throws Exception {
         try {
             Object result = type.run().invoke(Objects.requireNonNull(workflow), arguments(input));
-            flow.checkIsNotContinuing();
+            flow.checkIsNotContinuing(); lateMessages.runMethodHasReturned();
             String json = type.run().writeResult(result, codec.toCallerOf(run));
             do {
                 runEnd.finish(() -> {});
@@ -231,14 +231,18 @@ final class Interpreter implements AutoCloseable {
         }
     }
 
-    private void raised(HistoryEvent event) {
-        if (queue.takes(event)) {
-            return;
+    @Override public boolean isExclusive(HistoryEvent raised) {
+ WorkflowClass.Handler handler = type.handlerOfEvent(raised.getEventRaised().getName());
+ return handler != null && !handler.isConcurrent(); }
+
+ @Override public void receive(HistoryEvent event, boolean isOvertaken) { if (queue.takes(event)) {
+ if (cancellation.isCancelled() && Events.isSignal(event)) { lateMessages.refuseIfPossible(event); }
+ return;
         } else if (flow.isContinuing() && !Events.isCancellation(event)) {
             forNextRun.add(event);
             return;
         }
-        messages.deliver(event.getEventRaised(), Objects.requireNonNull(workflow));
+        messages.deliver(event, isOvertaken, Objects.requireNonNull(workflow));
     }
 
     private void awaitEvents() {

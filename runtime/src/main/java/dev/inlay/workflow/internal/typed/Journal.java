@@ -275,8 +275,7 @@ final class Journal {
                 notes().setHasNoTasks(true);
             }
         }
-        if (!recording.hasFirstExecutor) {
-            notes().setExecutorVersion(ExecutorVersion.CURRENT);
+        if (recording.executor > 1) { notes().setExecutorVersion(recording.executor);
         }
         WorkflowResponse taken = response.build();
         response = WorkflowResponse.newBuilder();

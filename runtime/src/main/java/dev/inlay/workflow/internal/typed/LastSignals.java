@@ -1,5 +1,6 @@
 package dev.inlay.workflow.internal.typed;
 
+import java.util.List;
 import dev.inlay.protocol.internal.workflow.EventRaisedEvent;
 import dev.inlay.protocol.internal.workflow.HistoryEvent;
 import dev.inlay.workflow.internal.core.Events;
@@ -29,6 +30,9 @@ final class LastSignals {
     /** The task whose result the code has got last; null after another event. */
     private @Nullable Integer lastResult;
 
+ /** Negative until that method begins. */
+ private long eventsInRunMethod = Long.MIN_VALUE;
+
     LastSignals(Journal journal, Recording recording, ExecutorVersion version, Abort abort) {
         this.journal = journal;
         this.events = journal.events();
@@ -44,7 +48,7 @@ final class LastSignals {
     /** For each event, before the code gets it. Returns whether it is a result that now comes after later signals. */
     boolean postpones(HistoryEvent event) {
         Integer task = Events.resolvedTask(event);
-        lastResult = task;
+        lastResult = task; eventsInRunMethod++;
         if (task == null || !isToPostpone(task)) {
             return false;
         }
@@ -59,7 +63,7 @@ final class LastSignals {
             record(START, 0);
             awaitSignals(branches);
         }
-        lastResult = events.raisedInStep()
+        eventsInRunMethod = 0; lastResult = events.raisedInStep()
                         .anyMatch(event -> event.getEventRaised().getInlayCall().getIsWithStart())
                 ? START
                 : null;
@@ -76,7 +80,7 @@ final class LastSignals {
 
     private void record(int task, int count) {
         if (!journal.isReplaying()) {
-            version.requireCurrent();
+            version.requireSecond();
             journal.notes().putPostponedResults(task, count);
         }
     }
@@ -102,44 +106,45 @@ final class LastSignals {
         if (!version.awaitsSignals() || accepted() == 0) {
             return false;
         }
-        version.requireCurrent();
+        version.requireSecond();
         awaitSignals(branches);
         return true;
     }
 
-    private void awaitSignals(Branches branches) {
-        branches.waitUntil(() -> events.raisedInStep().noneMatch(LastSignals::isSignal));
+    /** The same after the run has failed, unless it has never waited. Version 2 of the executor drops these signals. */
+ boolean deliverAfterFailure(Branches branches) {
+ if (eventsInRunMethod <= 0 || accepted() == 0 || !version.usesThird()) { return false; }
+ awaitSignals(branches); return true; }
+
+private void awaitSignals(Branches branches) {
+        branches.waitUntil(() -> events.raisedInStep().noneMatch(Events::isSignal));
     }
 
-    /** The run ends, and has no successor. */
-    void end(String instanceId) {
+    /**
+ * The run ends, and has no successor.
+ *
+ * @param deferred the events that have waited in vain for the admission by a queue
+ */
+ void end(String instanceId, List<HistoryEvent> deferred) {
         if (!events.unacknowledged().isEmpty()) {
-            journal.notes().setUnseenEvents(events.unacknowledged().size());
-        }
-        if (!journal.isReplaying() && accepted() > 0) {
+            journal.notes().setUnseenEvents(journal.notes().getUnseenEvents() + events.unacknowledged().size()); }
+ long unhandled = accepted() + deferred.stream().filter(Events::isSignal).count();
+ if (!journal.isReplaying() && unhandled > 0) {
             LoggerFactory.getLogger("dapr.runtime.wfengine")
                     .warn(
                             "The workflow '{}' has ended before it could handle {} of its signals, which remain in its history",
-                            instanceId,
-                            accepted());
+                            instanceId, unhandled);
         }
     }
 
-    /** The unseen signals whose senders cannot be refused. Dapr's API never refuses one. */
+    /** The unseen signals whose senders cannot be refused. Dapr's API never refuses one. The caller of an update learns of the end instead of a reply. */
     private long accepted() {
-        long all = events.raisedInStep().filter(LastSignals::isSignal).count();
+        long all = events.raisedInStep().filter(Events::isSignal).count();
         return all == 0
                 ? 0
                 : all
                         - events.unacknowledged().stream()
-                                .filter(event -> event.getEventRaised().hasInlayCall() && isSignal(event))
+                                .filter(event -> event.getEventRaised().hasInlayCall() && Events.isSignal(event))
                                 .count();
-    }
-
-    /** The caller of an update learns of the end while it waits for the reply. */
-    private static boolean isSignal(HistoryEvent raised) {
-        EventRaisedEvent event = raised.getEventRaised();
-        return event.getInlayCall().getUpdateId().isEmpty()
-                && !event.getName().startsWith(WorkflowClass.RESERVED_PREFIX);
     }
 }

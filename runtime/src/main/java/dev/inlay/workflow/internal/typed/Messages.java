@@ -1,5 +1,7 @@
 package dev.inlay.workflow.internal.typed;
 
+import dev.inlay.protocol.internal.workflow.HistoryEvent;
+import dev.inlay.workflow.internal.core.Refusal;
 import dev.inlay.codec.CodecException;
 import dev.inlay.codec.JsonCodec;
 import dev.inlay.internal.contract.NotUnderstoodException;
@@ -25,6 +27,9 @@ final class Messages {
 
     /** The name of the event that cancels a workflow. */
     static final String CANCEL = Events.CANCEL;
+
+ /** The type in the reply to an update that has come after the {@code @Run} method has returned. No class has this name. */
+ static final String TOO_LATE = "inlay.workflow-ended";
 
     /** Of the replies that the next run keeps, for senders that are still waiting or retry. */
     private static final int MAX_CARRIED_BYTES = 64 << 10;
@@ -52,20 +57,19 @@ final class Messages {
     private final Recording recording;
     private final Abort abort;
     private final RunParts parts;
+ private final LateMessages late;
     private final Map<Integer, UpdateReply> rejected;
     private final Set<String> updateIds = new HashSet<>();
     private int nextPlace;
 
     /** @param rejected what earlier tries of this step have found, by the places of the events */
     Messages(
-            Run run,
-            RunParts parts,
-            JsonCodec codec,
+            Run run, RunParts parts, LateMessages late, JsonCodec codec,
             WorkflowContracts contracts,
             Recording recording,
             Map<Integer, UpdateReply> rejected) {
         this.run = run;
-        this.parts = parts;
+        this.parts = parts; this.late = late;
         this.type = parts.type();
         this.codec = codec;
         this.contracts = contracts;
@@ -76,7 +80,8 @@ final class Messages {
         run.start().getInlayNotes().getRepliesList().forEach(reply -> updateIds.add(reply.getId()));
     }
 
-    void deliver(EventRaisedEvent event, Object workflow) {
+    /** @param isOvertaken see {@link Branches.Receiver#receive} */
+ void deliver(HistoryEvent raised, boolean isOvertaken, Object workflow) { EventRaisedEvent event = raised.getEventRaised();
         int place = nextPlace++;
         String updateId = event.getInlayCall().getUpdateId();
         boolean isRepetition = !updateId.isEmpty() && !updateIds.add(updateId);
@@ -115,11 +120,9 @@ final class Messages {
                 refuse(event, place, "does not fit the parameters of its method: " + e.getMessage());
                 return;
             }
-            Branches branches = parts.branches();
-            Branch branch = new Branch(Branch.Kind.HANDLER, branches.root, handler, false);
-            parts.cancellation().beforeHandler();
-            parts.cancellation().passOnTo(branch);
-            branches.start(branch, () -> call(handler, workflow, arguments, updateId, place));
+if (!late.start(raised, handler, isOvertaken, () -> call(handler, workflow, arguments, updateId, place))) {
+ throw abort.raise(new Rejection(place, UpdateReply.newBuilder().setId(updateId).setErrorType(TOO_LATE).setErrorMessage(Refusal.ENDED.ending()).build()));
+ }
         }
     }
 

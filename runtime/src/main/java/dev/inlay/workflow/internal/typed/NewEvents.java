@@ -1,5 +1,6 @@
 package dev.inlay.workflow.internal.typed;
 
+import org.jspecify.annotations.Nullable;
 import dev.inlay.protocol.internal.workflow.HistoryEvent;
 import java.util.List;
 
@@ -13,4 +14,17 @@ record NewEvents(List<HistoryEvent> events, int unacknowledged, Corrections corr
     static NewEvents none() {
         return new NewEvents(List.of(), 0, new Corrections());
     }
+
+/** Null if there is none. */
+ @Nullable HistoryEvent refusedSignal() { List<HistoryEvent> refused = corrections.refused(); return refused.isEmpty() ? null : refused.get(refused.size() - 1); }
+
+ /** Without a refused signal and the events behind it, which the engine offers again. */
+ NewEvents taken() {
+ HistoryEvent refused = refusedSignal();
+ int count = refused == null ? events.size() : events.lastIndexOf(refused);
+ return refused == null ? this : new NewEvents(events.subList(0, count), unacknowledged - (events.size() - count), corrections);
+ }
+
+ /** Whether this is a call whose sender still waits for the answer. */
+ boolean canRefuse(HistoryEvent raised) { return raised.getEventRaised().hasInlayCall() && events.lastIndexOf(raised) >= events.size() - unacknowledged; }
 }

@@ -1,5 +1,8 @@
 package dev.inlay.workflow.internal.typed;
 
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+import dev.inlay.workflow.internal.core.Events;
 import dev.inlay.codec.JsonCodec;
 import dev.inlay.protocol.internal.workflow.HistoryEvent;
 import dev.inlay.protocol.internal.workflow.TaskScheduledEvent;
@@ -24,6 +27,8 @@ final class QueueEntry {
     private final Journal journal;
     private final Tasks tasks;
     private final Cancellation cancellation;
+ private final Branches branches;
+ private final ExecutorVersion version;
     private final JsonCodec codec;
 
     /** By today's settings. */
@@ -42,6 +47,7 @@ final class QueueEntry {
 
     private boolean hasEntered;
     private boolean isWaiting;
+ private boolean isSteppingAside;
 
     /** @param settings null if the workflow has no queue */
     QueueEntry(Run run, String queue, @Nullable QueueSettings settings, RunParts parts, JsonCodec codec) {
@@ -49,6 +55,7 @@ final class QueueEntry {
         this.journal = parts.journal();
         this.tasks = parts.tasks();
         this.cancellation = parts.cancellation();
+ this.branches = parts.branches(); this.version = parts.version();
         this.codec = codec;
         this.permits = new ArrayList<>(run.start().getInlayNotes().getPermitsList());
         this.hasEntered = !run.start().getInlayNotes().getTicket().isEmpty();
@@ -62,28 +69,50 @@ final class QueueEntry {
     /**
      * Waits for the admission.
      *
+     * @param isTimeout whether an event ends the workflow's time
      * @throws WorkflowCancellation if the workflow is cancelled meanwhile
      */
-    void enter() {
+    void enter(Predicate<HistoryEvent> isTimeout) {
+ journal.events().letBypassSuspension(event -> isWaiting && !cancellation.isCancelled() && concernsQueue(event) && !isTimeout.test(event) && version.usesThird());
         for (Gate gate = next(); gate != null; gate = next()) {
             if (!hasEntered && !journal.isDecided()) {
                 journal.notes().setIsQueued(true);
             }
             hasEntered = true;
             isWaiting = true;
-            pass(gate);
-        }
-        if (isWaiting && !journal.isDecided()) {
+            pass(gate); if (journal.events().isSuspended()) { stepAside(gate); } } if (isWaiting && !journal.isDecided()) {
             journal.notes().setIsAdmitted(true);
         }
         isWaiting = false;
-        journal.events().putBack(deferred);
+        journal.events().putBack(deferred); deferred.clear();
         if (!permits.isEmpty()) {
             tasks.admitted();
         }
     }
 
-    private @Nullable Gate next() {
+    private boolean concernsQueue(HistoryEvent event) {
+ return event.hasExecutionResumed() ? isSteppingAside : Events.resolvedTask(event) != null || event.getEventRaised().getName().equals(Queues.ADMITTED); }
+
+ /** A workflow that is suspended when its turn comes returns its permits, and joins the queue again after its resumption. */
+ private void stepAside(Gate passed) {
+ List<String> held = Stream.concat(permits.stream(), Stream.of(passed.id())).distinct().toList();
+ permits.clear();
+ isSteppingAside = true;
+ // A queue can have two waiters for one workflow, and so admit it again.
+ do {
+   admissions.clear();
+   held.forEach(this::leave);
+   cancellation.waitUnlessInterrupted(() -> branches.calls().isEmpty() && (!journal.events().isSuspended() || !admissions.isEmpty()));
+   cancellation.throwIfInterrupted();
+ } while (!admissions.isEmpty());
+ isSteppingAside = false;
+ nextGate = 0;
+ }
+
+ /** The raised events that the code has not got, because the workflow was not admitted. */
+ List<HistoryEvent> deferred() { return deferred; }
+
+private @Nullable Gate next() {
         if (!journal.isDecided()) {
             return nextGate < gates.size() ? gates.get(nextGate) : null;
         }
@@ -127,7 +156,7 @@ final class QueueEntry {
     }
 
     private Outcome call(ActivityMethod activity, Object... arguments) {
-        return tasks.ownActivity(activity, activity.signature().writeArguments(arguments, codec));
+        return tasks.ownActivity(activity, activity.signature().writeArguments(arguments, codec), isSteppingAside);
     }
 
     /** Whether a raised event is an admission, or has to wait for one. */

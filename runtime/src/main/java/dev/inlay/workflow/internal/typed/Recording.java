@@ -47,11 +47,9 @@ final class Recording {
 
     final boolean hasEnd;
 
-    /** Whether version 1 of the executor has taken a step. */
-    final boolean hasFirstExecutor;
+    /** The lowest version of the executor that has taken a step. */ final int executor;
 
-    /** Whether a step has the {@link ExecutorVersion#REQUIREMENT}. */
-    final boolean requiresExecutor;
+    /** The values that begin with {@link ExecutorVersion#REQUIREMENT}. */ final Set<String> requirements = new HashSet<>();
 
     /** Whether the last step may lack tasks: only its beginning was stored, or a rerun has cut it. */
     final boolean isCut;
@@ -62,7 +60,7 @@ final class Recording {
     Recording(List<HistoryEvent> history) {
         String named = "";
         int steps = 0;
-        boolean isOfFirstExecutor = false;
+        int lowestExecutor = ExecutorVersion.CURRENT;
         boolean ends = false;
         boolean isRerun = false;
         boolean hasNoTasks = false;
@@ -84,12 +82,16 @@ final class Recording {
                 WorkflowStartedEvent opening = event.getWorkflowStarted();
                 steps++;
                 StepNotes notes = opening.getInlayNotes();
-                isOfFirstExecutor |= notes.getExecutorVersion() == 0 && !followsOpening;
+                if (notes.getExecutorVersion() > 0 || !followsOpening) {
+ lowestExecutor = Math.min(lowestExecutor, Math.max(1, notes.getExecutorVersion()));
+ }
                 notes.getUuidPlacesList().forEach(place -> uuids.add(new UuidCall(place, notes.getUuidSalt())));
                 hasNoTasks |= notes.getHasNoTasks();
                 named = named.isEmpty() ? opening.getVersion().getName() : named;
                 patches.addAll(opening.getVersion().getPatchesList());
-                values.addAll(notes.getValuesList());
+                for (String value : notes.getValuesList()) {
+ (value.startsWith(ExecutorVersion.REQUIREMENT) ? requirements : values).add(value);
+ }
                 skippedEvents.addAll(notes.getSkippedEventsList());
                 stoppedTasks.putAll(notes.getStoppedTasksMap());
                 postponedResults.putAll(notes.getPostponedResultsMap());
@@ -103,9 +105,7 @@ final class Recording {
         }
         this.version = named;
         this.hasEnd = ends;
-        this.hasFirstExecutor = isOfFirstExecutor;
-        this.requiresExecutor = values.removeIf(ExecutorVersion.REQUIREMENT::equals);
-        if (hasFirstExecutor) {
+        this.executor = lowestExecutor; if (executor == 1) {
             uuids.clear();
         }
         this.isCut = isRerun || (steps == 1 && tasks.isEmpty() && !hasNoTasks);

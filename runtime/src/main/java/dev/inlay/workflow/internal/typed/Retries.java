@@ -31,7 +31,7 @@ final class Retries {
     /** The history has a retry that has overwritten another task. */
     void replayOverwriting() {
         bytes += MAX_APPENDED_BYTES;
-        version.requireCurrent();
+        version.requireSecond();
     }
 
     boolean canOverwrite() {
@@ -44,7 +44,7 @@ final class Retries {
                 && bytes >= MAX_APPENDED_BYTES
                 && journal.events().hasFreshResult(taskId);
         if (overwrites) {
-            version.requireCurrent();
+            version.requireSecond();
         }
         return overwrites;
     }

@@ -63,7 +63,7 @@ final class RunEnd {
         if (branches.root.isInterrupted()
                 && version.cancelsAllWork()
                 && unseen.keySet().stream().anyMatch(branch -> branch.wasInterrupted && branch.isAwaited())) {
-            version.requireCurrent();
+            version.requireSecond();
             cancellation.throwIfInterrupted();
         }
     }
@@ -137,7 +137,7 @@ final class RunEnd {
     private void awaitWork() {
         branches.runOthers();
         branches.waitUntil(
-                () -> branches.calls().isEmpty() && branches.running().stream().noneMatch(RunEnd::willEnd));
+                () -> branches.calls().isEmpty() && branches.running().stream().noneMatch(RunEnd::willEnd) && !(branches.hasBacklog() && version.usesThird()));
     }
 
     /** A handler that was not stopped may wait for the {@code @Run} method, which must therefore not wait for it. */

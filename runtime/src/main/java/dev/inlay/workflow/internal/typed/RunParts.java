@@ -1,5 +1,7 @@
 package dev.inlay.workflow.internal.typed;
 
+import dev.inlay.workflow.ActivityFailure;
+import dev.inlay.workflow.ChildWorkflowFailure;
 /** The parts of the executor that the context, the tasks and the handlers of one run share. */
 record RunParts(
         WorkflowClass type,
@@ -11,7 +13,7 @@ record RunParts(
         Tasks tasks,
         Cancellation cancellation,
         RunEnd end,
-        FailureAnswers failures) {
+        FailureAnswers failures, RunChecks checks) {
 
     /** Waits for the call. Returns its JSON, or throws its failure, or the cancellation that has caused that. */
     String resultOf(OpenCall call) {
@@ -19,8 +21,12 @@ record RunParts(
         if (call.outcome().hasFailed()) {
             cancellation.throwIfInterrupted(call.isProtected(), call.outcome());
         }
-        return call.outcome().json();
-    }
+        return jsonOf(call.outcome()); }
+
+ /** For an outcome that is done. Returns its JSON, or throws its failure. */
+ String jsonOf(Outcome outcome) {
+ try { return outcome.json(); } catch (ActivityFailure | ChildWorkflowFailure failure) { checks.beforeThrowing(failure); throw failure; }
+ }
 
     /** Stalls the run for an exception that its code has not expected. Returns what to throw. */
     Abort.Signal stall(Throwable cause) {

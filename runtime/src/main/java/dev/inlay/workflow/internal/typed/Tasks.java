@@ -44,10 +44,9 @@ final class Tasks {
                 activity.with(options), appId, input, stamp, branches.current().isCompensating, options));
     }
 
-    /** For an activity of Inlay itself, which the {@code @Run} method owns. */
-    Outcome ownActivity(ActivityMethod activity, String input) {
+    /** For an activity of Inlay itself, which the {@code @Run} method owns. */ Outcome ownActivity(ActivityMethod activity, String input, boolean isProtected) {
         ActivityCall call = activity(activity, "", input, "", ActivityOptions.defaults());
-        branches.add(new OpenCall(call.taskId(), branches.root, false, call));
+        branches.add(new OpenCall(call.taskId(), branches.root, isProtected, call));
         return call.outcome();
     }
 

@@ -1,5 +1,6 @@
 package dev.inlay.workflow.internal.typed;
 
+import dev.inlay.workflow.internal.core.Events;
 import dev.inlay.internal.call.AnnotationReader;
 import dev.inlay.internal.call.ReturnStyle;
 import dev.inlay.internal.kotlin.KotlinMethods;
@@ -26,13 +27,13 @@ import org.jspecify.annotations.Nullable;
 final class WorkflowClass {
 
     /** Of the events and activities that Inlay itself uses. */
-    static final String RESERVED_PREFIX = "inlay.";
+    static final String RESERVED_PREFIX = Events.RESERVED_PREFIX;
 
     private static final List<Class<? extends Annotation>> KINDS =
             List.of(Run.class, Signal.class, Update.class, Query.class);
 
     /** @param kind its annotation */
-    record Handler(Class<? extends Annotation> kind, StoredName storedName, Signature signature) {
+    record Handler(Class<? extends Annotation> kind, StoredName storedName, Signature signature, boolean isConcurrent) {
 
         String name() {
             return storedName.written();
@@ -79,7 +80,7 @@ final class WorkflowClass {
         for (Method method : methods) {
             for (Class<? extends Annotation> kind : KINDS) {
                 if (method.isAnnotationPresent(kind) && !byKey.containsKey(Signature.keyOf(method))) {
-                    add(new Handler(kind, nameOf(method, events, writesMangling), Signature.of(type, method)));
+                    add(new Handler(kind, nameOf(method, events, writesMangling), Signature.of(type, method), isConcurrent(method)));
                 }
             }
         }
@@ -100,7 +101,13 @@ final class WorkflowClass {
                 .forEach(parent -> collectHandlers(parent, found));
     }
 
-    private static StoredName nameOf(Method method, List<Method> events, boolean writesMangling) {
+    private static boolean isConcurrent(Method method) {
+ Signal signal = method.getAnnotation(Signal.class);
+ Update update = method.getAnnotation(Update.class);
+ return (signal != null && signal.concurrent()) || (update != null && update.concurrent());
+ }
+
+private static StoredName nameOf(Method method, List<Method> events, boolean writesMangling) {
         Signal signal = method.getAnnotation(Signal.class);
         Update update = method.getAnnotation(Update.class);
         String given = signal != null ? signal.value() : update != null ? update.value() : "";

@@ -1,5 +1,6 @@
 package dev.inlay.workflow.internal.typed;
 
+import org.junit.jupiter.params.provider.CsvSource;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -67,26 +68,25 @@ class GeneratedProgramTests {
     }
 
     @ParameterizedTest
-    @ValueSource(booleans = {false, true})
-    void aProgramDoesWhatTheModelDoes(boolean replaysEachStep) {
+    @CsvSource({"false, true, false", "true, true, false", "true, false, false", "false, true, true"})
+ void aProgramDoesWhatTheModelDoes(boolean replaysEachStep, boolean hasTailCalls, boolean isStrict) {
         Random random = new Random(60);
         int cancelled = 0;
         int openToFirstExecutor = 0;
         for (int i = 0; i < PROGRAMS; i++) {
             long seed = random.nextLong();
             Cancel cancel = new Cancel(1 + 2 * random.nextInt(i % 4 == 0 ? 40 : 8), random.nextBoolean());
-            Driver driver = new Driver(replaysEachStep);
+            Driver driver = new Driver(replaysEachStep, hasTailCalls, isStrict);
 
             Result result = driver.run(seed, cancel);
 
             assertThat(result).as("seed %d, %s", seed, cancel).isEqualTo(ProgramModel.run(seed, cancel));
             cancelled += result.value().contains("cancelled") ? 1 : 0;
-            if (!new Recording(driver.instance.history().events()).requiresExecutor) {
-                openToFirstExecutor++;
-                assertThat(driver.replayAsFirstExecutor())
-                        .as("seed %d, %s", seed, cancel)
-                        .isEqualTo(result.value());
-            }
+            Set<String> requirements = new Recording(driver.instance.history().events()).requirements;
+ int oldest = requirements.isEmpty() ? 1 : requirements.equals(Set.of("needs_executor_2")) ? 2 : 3;
+ openToFirstExecutor += oldest == 1 ? 1 : 0;
+ for (int version = oldest; version < ExecutorVersion.CURRENT; version++) {
+ assertThat(driver.replayAs(version)).as("seed %d, %s", seed, cancel).isEqualTo(result.value()); }
         }
 
         assertThat(List.of(cancelled, openToFirstExecutor)).allMatch(count -> count > PROGRAMS / 10);
@@ -103,24 +103,23 @@ class GeneratedProgramTests {
     private final class Driver {
 
         final Instance instance = new Instance("w");
-        private final Catalog catalog = new Catalog(
-                INTERFACES,
-                new Values(JSON, "app", true),
-                threads,
-                AnnotationReader.PLAIN,
-                new WorkflowContracts(new Contracts(new LabContractStore(), JSON, TimeSource.system()), JSON));
+private final Catalog catalog;
+ private final Class<?> workflow;
         private final Executions executions;
         private final NavigableMap<Integer, List<HistoryEvent>> due = new TreeMap<>();
         private final List<String> effects = new ArrayList<>();
 
-        Driver(boolean replaysEachStep) {
-            catalog.host(List.of(ProgramWorkflow.class), Set.of(ProgramWorkflow.Steps.class), Map.of());
+        Driver(boolean replaysEachStep, boolean hasTailCalls, boolean isStrict) {
+ catalog = new Catalog(INTERFACES, new Values(JSON, "app", true), threads, AnnotationReader.PLAIN,
+   new WorkflowContracts(new Contracts(new LabContractStore(), JSON, TimeSource.system()), JSON), new ExecutorSettings(isStrict, isStrict));
+ workflow = hasTailCalls ? ProgramWorkflow.class : ProgramWorkflow.WithoutTailCalls.class;
+ catalog.host(List.of(workflow), Set.of(ProgramWorkflow.Steps.class), Map.of());
             executions = new Executions(catalog, !replaysEachStep, 4 << 20, TimeSource.system());
         }
 
         Result run(long seed, Cancel cancel) {
             HistoryEvent.Builder start = Events.at(Instant.EPOCH);
-            start.getExecutionStartedBuilder().setName("ProgramWorkflow").setInput(StringValue.of(Long.toString(seed)));
+            start.getExecutionStartedBuilder().setName(workflow.getSimpleName()).setInput(StringValue.of(Long.toString(seed)));
             at(0).add(start.build());
             for (int time = 2; time <= Statement.LAST_SIGNAL; time += 2) {
                 at(time).add(raised("tick", time));
@@ -173,10 +172,10 @@ class GeneratedProgramTests {
             }
         }
 
-        String replayAsFirstExecutor() {
+        String replayAs(int version) {
             List<HistoryEvent> history = new ArrayList<>(instance.history().events());
             HistoryEvent.Builder opening = history.get(0).toBuilder();
-            opening.getWorkflowStartedBuilder().getInlayNotesBuilder().clearExecutorVersion();
+            opening.getWorkflowStartedBuilder().getInlayNotesBuilder().setExecutorVersion(version == 1 ? 0 : version);
             history.set(0, opening.build());
             try (Interpreter code =
                     new Interpreter(catalog, instance.run(), history, NewEvents.none(), (step, isBusy, count) -> {

@@ -51,7 +51,7 @@ class RunCodecTests {
         Recording recording = new Recording(List.of(opening.build()));
         Abort abort = new Abort();
         journal = new Journal(recording, abort);
-        return new RunCodec(values, new ExecutorVersion(recording, journal, abort));
+        return new RunCodec(values, new ExecutorVersion(recording, ExecutorSettings.UNSET, journal, abort));
     }
 
     static Stream<Arguments> readings() {

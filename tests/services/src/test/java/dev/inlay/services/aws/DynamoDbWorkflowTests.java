@@ -1,5 +1,6 @@
 package dev.inlay.services.aws;
 
+import dev.inlay.workflow.internal.typed.ExecutorSettings;
 import static dev.inlay.testkit.component.Calls.await;
 import static dev.inlay.testkit.component.Calls.result;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -124,7 +125,7 @@ class DynamoDbWorkflowTests {
                 .build();
         ExecutorService threads = Executors.newCachedThreadPool();
         LazyWorkflows block = runtime.client(LazyWorkflows.class);
-        BeanWorkflows workflows = new BeanWorkflows(block, INTERFACES, threads);
+        BeanWorkflows workflows = new BeanWorkflows(block, INTERFACES, threads, ExecutorSettings.UNSET);
         Shop shop = item -> {
             reserved.add(item);
             return "reserved " + item;

@@ -1,5 +1,6 @@
 package dev.inlay.spring.internal.workflow;
 
+import dev.inlay.workflow.internal.typed.ExecutorSettings;
 import dev.inlay.InlayRuntime;
 import dev.inlay.spring.InlayProperties;
 import dev.inlay.spring.autoconfigure.InlayAutoConfiguration;
@@ -55,6 +56,7 @@ public class InlayWorkflowAutoConfiguration {
                         ? VirtualThreads.executor(name)
                         : Executors.newCachedThreadPool(DetachedThreads.factory(name)),
                 Boolean.TRUE.equals(properties.workflows().strict()),
+ new ExecutorSettings(properties.workflows().exclusiveHandlers(), properties.workflows().strictRuns()),
                 beans.getBeanProvider(ReplayMode.class).getIfAvailable(() -> ReplayMode.ON_CACHE_MISS),
                 new SpringAnnotations(new EmbeddedValueResolver(beans)));
     }

@@ -51,6 +51,10 @@ final class WorkflowClassCheck extends ClassVisitor {
             "WorkflowContext.once",
             Pattern.compile("java/lang/Thread\\.sleep|java/util/concurrent/TimeUnit\\.sleep"),
             "WorkflowContext.sleep",
+            Pattern.compile("java/util/concurrent/(locks/(Reentrant|ReentrantReadWrite|Stamped)Lock|Semaphore)\\.<init>"),
+            "WorkflowContext.newLock",
+            Pattern.compile("java/lang/(Inheritable)?ThreadLocal\\.(get|set)"),
+            "a field",
             Pattern.compile(
                     "java/lang/Thread\\.start\\w*|java/util/concurrent/(Executors\\.new\\w+|CompletableFuture\\.\\w+Async)|java/util/[\\w/]+\\.parallel(Stream)?"),
             "WorkflowContext.async");

@@ -1,0 +1,311 @@
+package dev.inlay.workflow.internal;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import dev.inlay.workflow.ActivityFailure;
+import dev.inlay.workflow.Signal;
+import dev.inlay.workflow.StartOptions;
+import dev.inlay.workflow.Task;
+import dev.inlay.workflow.TaskCancellation;
+import dev.inlay.workflow.Workflow;
+import dev.inlay.workflow.WorkflowCallException;
+import dev.inlay.workflow.WorkflowCancellation;
+import dev.inlay.workflow.WorkflowContext;
+import dev.inlay.workflow.WorkflowFailure;
+import dev.inlay.workflow.WorkflowStatus;
+import dev.inlay.workflow.internal.BeanLab.Script;
+import dev.inlay.workflow.internal.BeanLab.Scripted;
+import dev.inlay.workflow.internal.typed.ExecutorSettings;
+import dev.inlay.workflow.internal.typed.QueueSettings;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Random;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.Lock;
+import java.util.concurrent.locks.ReentrantLock;
+import java.util.function.Function;
+import java.util.function.Supplier;
+import java.util.stream.IntStream;
+import java.util.stream.LongStream;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.MethodSource;
+import org.junit.jupiter.params.provider.ValueSource;
+import reactor.core.publisher.Mono;
+
+/** Signal and update methods that wait, and the locks of a workflow. */
+class WorkflowHandlerTests {
+
+    private static final Duration MINUTE = Duration.ofMinutes(1);
+
+    private final BeanLab beans = new BeanLab(1, 2, false);
+    private final Lab lab = beans.lab;
+
+    @AfterEach
+    void close() {
+        beans.close();
+    }
+
+    @Workflow("Script") interface Aborting extends Script {
+
+        @Signal(concurrent = true)
+        void abort();
+    }
+
+    @Workflow("Script")
+    static class Basket extends Scripted implements Aborting {
+
+        final ReentrantLock ofJdk = new ReentrantLock();
+        final Object monitor = new Object();
+        final Lock lock;
+        int total;
+        boolean isAborted;
+
+        Basket(WorkflowContext flow, BeanLab.Shop shop, BeanLab.ChangedShop changed) {
+            super(flow, shop, changed);
+            lock = flow.newLock();
+        }
+
+        @Override
+        public void abort() {
+            isAborted = true;
+        }
+
+        int price(String item) {
+            return Integer.parseInt(shop.slow(item).block());
+        }
+
+        String totalOf(int count) {
+            flow.await(() -> items.size() == count);
+            return "" + total;
+        }
+    }
+
+    private void start(Boolean isExclusive, boolean isStrict, Function<Basket, String> code) {
+        beans.executor = new ExecutorSettings(isExclusive, isStrict);
+        beans.deployClasses(Basket.class);
+        beans.deploy(run -> code.apply((Basket) run));
+        beans.start("w", "");
+    }
+
+    private void signalAll(String... items) {
+        List.of(items).forEach(item -> beans.signal("w", item));
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"call", "task", "race", "child"})
+    void aHandlerThatWaitsForAStepEndsBeforeTheNextOneBegins(String kind) {
+        start(true, true, run -> {
+            if (!run.input.isEmpty()) {
+                return "" + run.price(run.input);
+            }
+            run.onSignal = item -> run.total += switch (kind) {
+                case "call" -> run.price(item);
+                case "task" -> run.flow.async(() -> run.price(item)).join();
+                case "race" -> (Integer) run.flow.any(List.of(run.flow.async(() -> run.price(item)), run.flow.timer(Duration.ofDays(1)))).join();
+                default -> Integer.parseInt(run.flow.child(Script.class).run(item));
+            };
+            return run.totalOf(3);
+        });
+        signalAll("100", "20", "3");
+        lab.pass(Duration.ofSeconds(90));
+        lab.killAll();
+
+        assertThat(beans.result("w")).isEqualTo("123");
+    }
+
+    @Test
+    void anUpdateWaitsForASignalAndGetsItsReply() {
+        start(true, false, run -> {
+            run.onSignal = item -> run.total += run.price(item);
+            run.onUpdate = item -> run.total += Integer.parseInt(item);
+            return run.totalOf(2);
+        });
+        beans.signal("w", "100");
+        lab.pass(Duration.ofSeconds(45));
+
+        assertThat(beans.update("w", "1", "20")).isEqualTo(2);
+        assertThat(beans.result("w")).isEqualTo("120");
+    }
+
+    @Test
+    void aHandlerThatAwaitsAConditionGetsItsSignalAndGoesOnAfterThatOne() {
+        start(true, false, run -> {
+            run.onSignal = item -> {
+                if (item.equals("tip")) {
+                    run.flow.async(() -> run.shop.slow("audit").block());
+                    run.flow.await(() -> run.isAborted);
+                    run.total += 5;
+                } else {
+                    run.isAborted = true;
+                    run.total += run.price(item);
+                }
+            };
+            return run.totalOf(2);
+        });
+        signalAll("tip", "100");
+
+        assertThat(beans.calls).containsExactly("audit", "100");
+        assertThat(beans.result("w")).isEqualTo("105");
+    }
+
+    @Test
+    void aConcurrentHandlerOvertakesTheWaitingOnes() {
+        start(true, false, run -> {
+            run.onSignal = item -> run.total += run.isAborted ? 0 : run.price(item);
+            return run.totalOf(3);
+        });
+        signalAll("100", "20", "3");
+        lab.result(beans.client().signal(Aborting.class, "w", Aborting::abort));
+
+        assertThat(beans.result("w")).isEqualTo("100");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"true, 123", "false, 3"})
+    void aRunKeepsTheRuleWithWhichItsHandlersFirstMet(boolean isExclusive, String total) {
+        start(isExclusive, false, run -> {
+            run.onSignal = item -> run.total += run.price(item);
+            return run.totalOf(3);
+        });
+        signalAll("100", "20");
+        lab.pass(Duration.ofSeconds(10));
+        beans.executor = new ExecutorSettings(!isExclusive, false);
+        lab.killAll();
+        beans.signal("w", "3");
+        lab.pass(Duration.ofMinutes(10));
+
+        assertThat(beans.result("w")).isIn(isExclusive ? List.of(total) : List.of("100", "20", total));
+    }
+
+    @Test
+    void aCancellationStopsTheWaitingSignalsBeforeTheirStepsAndAFailureLetsThemRun() {
+        start(true, false, run -> {
+            run.onSignal = item -> run.total += run.price(item);
+            run.flow.sleep(Duration.ofSeconds(30));
+            throw new WorkflowFailure("closed");
+        });
+        signalAll("100", "20");
+        beans.cancel("w");
+        beans.start("fails", "");
+        List.of("1", "2", "3").forEach(item -> beans.signal("fails", item));
+        lab.pass(Duration.ofMinutes(5));
+
+        assertThat(beans.info("w").status()).isEqualTo(WorkflowStatus.CANCELED);
+        assertThat(beans.info("fails").status()).isEqualTo(WorkflowStatus.FAILED);
+        assertThat(beans.calls).doesNotContain("20").containsSubsequence("1 ended", "2", "2 ended", "3", "3 ended");
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void aLockExcludesTheRunMethodTasksAndHandlersInTheirOrder(boolean isStrict) {
+        start(isStrict, isStrict, run -> {
+            run.onSignal = item -> add(run, item);
+            Task<?> task = run.flow.async(() -> add(run, "1000"));
+            add(run, "100");
+            task.join();
+            return run.totalOf(2);
+        });
+        signalAll("20", "3");
+        lab.pass(Duration.ofSeconds(90));
+        lab.killAll();
+
+        assertThat(beans.result("w")).isEqualTo("1123");
+        assertThat(beans.calls).containsSubsequence("1000 ended", "100", "100 ended", "20", "20 ended", "3");
+    }
+
+    private static void add(Basket run, String item) {
+        run.lock.lock();
+        run.lock.lock();
+        try {
+            run.total += run.price(item);
+        } finally {
+            run.lock.unlock();
+            run.lock.unlock();
+        }
+    }
+
+    @Test
+    void theWaitForALockEndsByItsTimeoutOrACancellation() {
+        start(false, false, run -> {
+            run.lock.lock();
+            run.flow.async(() -> {
+                try {
+                    run.shop.echo(run.lock.tryLock() + " " + run.lock.tryLock(5, TimeUnit.SECONDS));
+                } catch (InterruptedException e) {
+                    throw new AssertionError(e);
+                }
+                add(run, "1");
+            }).join();
+            return "";
+        });
+        lab.pass(MINUTE);
+        beans.cancel("w");
+
+        assertThat(beans.calls).containsExactly("false false");
+        assertThat(beans.info("w").status()).isEqualTo(WorkflowStatus.CANCELED);
+    }
+
+    @Test
+    void aTaskThatEndsWithALockStalls() {
+        start(false, false, run -> {
+            run.flow.async(run.lock::lock);
+            return "";
+        });
+
+        beans.assertStalled("w", "holds a lock");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"this, synchronized method", "monitor, field monitor", "lock, field ofJdk", "task, field ofJdk"})
+    void aWaitWithALockOfTheJdkStallsBeforeItsStep(String kind, String reason) {
+        start(true, true, run -> {
+            Supplier<String> locked = () -> {
+                run.ofJdk.lock();
+                try {
+                    return run.shop.echo("pay");
+                } finally {
+                    run.ofJdk.unlock();
+                }
+            };
+            if (kind.equals("lock") || kind.equals("task")) {
+                return kind.equals("lock") ? locked.get() : run.flow.async(locked).join();
+            }
+            synchronized (kind.equals("this") ? run : run.monitor) {
+                return run.shop.echo("pay");
+            }
+        });
+
+        beans.assertStalled("w", reason, "WorkflowContext.newLock");
+        assertThat(beans.calls).isEmpty();
+
+        beans.executor = ExecutorSettings.UNSET;
+        lab.killAll();
+        assertThat(beans.result("w")).isEqualTo("pay");
+    }
+
+    @Test
+    void underStrictRunsNoBranchSeesTheThreadLocalsOfItsParent() {
+        ThreadLocal<String> tenant = ThreadLocal.withInitial(() -> "none");
+        start(true, true, run -> {
+            tenant.set("acme");
+            try {
+                run.onSignal = item -> run.items.add(tenant.get());
+                return run.flow.async(() -> run.shop.echo(tenant.get())).join()
+                        + run.flow.async(() -> run.shop.echo(tenant.get()) + run.next()).join();
+            } finally {
+                tenant.remove();
+            }
+        });
+        beans.signal("w", "");
+
+        assertThat(beans.result("w")).isEqualTo("nonenonenone");
+    }
+}

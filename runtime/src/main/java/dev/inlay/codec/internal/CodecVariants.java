@@ -7,7 +7,7 @@ import java.lang.reflect.Type;
 /** Derives codecs that lose less of a value from a mapper, which stays as it is. A codec that the application has written has no variants. */
 public interface CodecVariants {
 
-    /** Only {@link #EXTENDED} writes other JSON than the mapper. */
+    /** Only {@link #EXTENDED} and {@link #NEUTRAL} write other JSON than the mapper. */
     enum Variant {
         /** The mapper itself. */
         PLAIN,
@@ -16,7 +16,12 @@ public interface CodecVariants {
         /** Also reads all offsets, and what {@link #EXTENDED} adds. */
         EXACT,
         /** Writes the regions of time zones, the names of {@link SealedTypes}, and {@link MarkedDecimals}. Not for reading. */
-        EXTENDED
+        EXTENDED,
+        /**
+         * Writes and reads the additions, and does without the settings that lose something, such as the formats of times and numbers. It keeps
+         * the names of properties, and all that may hide a secret: visibility, mix-ins, and the serializers of texts and of the application's classes.
+         */
+        NEUTRAL
     }
 
     /** May copy the mapper, so the caller keeps the result. */

@@ -33,16 +33,25 @@ public final class Jackson2Variants implements CodecVariants {
         } catch (IllegalStateException subclassWithoutCopy) {
             return mapper;
         }
-        if (variant == Variant.EXTENDED) {
-            return copy.registerModule(Jackson2Additions.module())
-                    .enable(SerializationFeature.WRITE_DATES_WITH_ZONE_ID)
-                    .disable(SerializationFeature.WRITE_DATES_WITH_CONTEXT_TIME_ZONE)
-                    .disable(SerializationFeature.WRITE_DATES_AS_TIMESTAMPS);
-        }
-        if (variant == Variant.EXACT || !mapper.getDeserializationConfig().hasExplicitTimeZone()) {
+        return switch (variant) {
+            case EXTENDED -> withAdditions(copy);
+            case NEUTRAL -> Jackson2Neutral.apply(reading(withAdditions(copy), true));
+            default -> reading(copy, variant == Variant.EXACT);
+        };
+    }
+
+    private static ObjectMapper withAdditions(ObjectMapper copy) {
+        return copy.registerModule(Jackson2Additions.module())
+                .enable(SerializationFeature.WRITE_DATES_WITH_ZONE_ID)
+                .disable(SerializationFeature.WRITE_DATES_WITH_CONTEXT_TIME_ZONE)
+                .disable(SerializationFeature.WRITE_DATES_AS_TIMESTAMPS);
+    }
+
+    private ObjectMapper reading(ObjectMapper copy, boolean isExact) {
+        if (isExact || !mapper.getDeserializationConfig().hasExplicitTimeZone()) {
             copy.disable(DeserializationFeature.ADJUST_DATES_TO_CONTEXT_TIME_ZONE);
         }
-        return copy.registerModule(new Jackson2Reading(mapper.getSerializationConfig(), variant == Variant.EXACT));
+        return copy.registerModule(new Jackson2Reading(mapper.getSerializationConfig(), isExact));
     }
 
     @Override

@@ -6,6 +6,7 @@ import com.fasterxml.jackson.core.JsonParser;
 import com.fasterxml.jackson.core.JsonToken;
 import com.fasterxml.jackson.core.StreamReadConstraints;
 import dev.inlay.codec.CodecException;
+import dev.inlay.codec.internal.NeutralJson;
 import java.io.IOException;
 import java.math.BigDecimal;
 import java.util.ArrayList;
@@ -29,9 +30,14 @@ final class StoredJson {
 
     private StoredJson() {}
 
-    /** @throws CodecException if it is not JSON */
+    /**
+     * Leaves out the mark of {@link NeutralJson}, within which a value has the shape of its type.
+     *
+     * @throws CodecException if it is not JSON
+     */
     static @Nullable Object parse(byte[] json) {
-        try (JsonParser parser = FACTORY.createParser(json)) {
+        byte[] marked = NeutralJson.valueOf(json);
+        try (JsonParser parser = FACTORY.createParser(marked == null ? json : marked)) {
             return value(parser, parser.nextToken());
         } catch (IOException | NumberFormatException e) {
             throw new CodecException("the value is not JSON", e);

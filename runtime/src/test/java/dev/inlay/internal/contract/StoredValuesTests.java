@@ -153,6 +153,7 @@ class StoredValuesTests {
                 new Case(Method.class, Successor.class, "'CASH'", null),
                 new Case(Method.class, String.class, "'CASH'", null),
                 new Case(Quote.class, Renamed.class, QUOTE, "the field 'amount', and this code has 'cents' instead"),
+                new Case(Quote.class, Renamed.class, "['@neutral',{'value':" + QUOTE + "}]", "the field 'amount'"),
                 new Case(Aliased.class, Renamed.class, QUOTE, "the field 'amount'"),
                 new Case(Quote.class, Insisting.class, QUOTE, "@JsonAlias(\"amount\")"),
                 new Case(Quote.class, Demanding.class, QUOTE, "lacks the field 'note'"),

@@ -19,18 +19,23 @@ final class Jackson3Variants {
             return mapper;
         }
         JsonMapper.Builder copy = mapper.rebuild();
-        if (variant == Variant.EXTENDED) {
-            return copy.addModule(Jackson3Additions.module())
+        if (variant == Variant.EXTENDED || variant == Variant.NEUTRAL) {
+            copy.addModule(Jackson3Additions.module())
                     .enable(DateTimeFeature.WRITE_DATES_WITH_ZONE_ID)
                     .disable(DateTimeFeature.WRITE_DATES_WITH_CONTEXT_TIME_ZONE)
-                    .disable(DateTimeFeature.WRITE_DATES_AS_TIMESTAMPS)
-                    .build();
+                    .disable(DateTimeFeature.WRITE_DATES_AS_TIMESTAMPS);
         }
-        if (variant == Variant.EXACT || !mapper.deserializationConfig().hasExplicitTimeZone()) {
-            copy.disable(DateTimeFeature.ADJUST_DATES_TO_CONTEXT_TIME_ZONE);
+        if (variant != Variant.EXTENDED) {
+            boolean isExact = variant != Variant.FAITHFUL;
+            if (isExact || !mapper.deserializationConfig().hasExplicitTimeZone()) {
+                copy.disable(DateTimeFeature.ADJUST_DATES_TO_CONTEXT_TIME_ZONE);
+            }
+            copy.addModule(new Jackson3Reading(mapper, isExact));
         }
-        return copy.addModule(new Jackson3Reading(mapper, variant == Variant.EXACT))
-                .build();
+        if (variant == Variant.NEUTRAL) {
+            Jackson3Neutral.apply(copy, mapper);
+        }
+        return copy.build();
     }
 
     static boolean isCustomized(JsonMapper mapper, Class<?> type) {

@@ -242,7 +242,7 @@ final class ActivityRunner {
 
     /** Returns JSON. In a transaction, that is written before the commit, so that a result that cannot be stored is a rollback. */
     private Mono<String> call(Activity activity, Target target, Attempt attempt, ActivityInput input) {
-        JsonCodec writer = values.to(activity.task().getRouter().getSourceAppID());
+        JsonCodec writer = values.resultsTo(activity.task().getRouter().getSourceAppID());
         Signature signature = target.method().signature();
         ReturnStyle style = signature.style();
         Object bean = target.owner().bean();

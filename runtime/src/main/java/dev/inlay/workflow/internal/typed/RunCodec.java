@@ -1,7 +1,9 @@
 package dev.inlay.workflow.internal.typed;
 
 import dev.inlay.codec.JsonCodec;
+import dev.inlay.codec.internal.NeutralJson;
 import dev.inlay.workflow.internal.core.Run;
+import dev.inlay.workflow.internal.typed.Values.Use;
 import java.lang.reflect.Type;
 import org.jspecify.annotations.Nullable;
 
@@ -10,16 +12,16 @@ final class RunCodec implements JsonCodec {
 
     private final Values values;
     private final ExecutorVersion version;
-    private final boolean avoidsAdditions;
+    private final Use use;
 
     RunCodec(Values values, ExecutorVersion version) {
-        this(values, version, false);
+        this(values, version, Use.ARGUMENT);
     }
 
-    private RunCodec(Values values, ExecutorVersion version, boolean avoidsAdditions) {
+    private RunCodec(Values values, ExecutorVersion version, Use use) {
         this.values = values;
         this.version = version;
-        this.avoidsAdditions = avoidsAdditions;
+        this.use = use;
     }
 
     /** Writes for an application; empty stands for this one. */
@@ -27,11 +29,18 @@ final class RunCodec implements JsonCodec {
         return values.isOwn(appId) ? this : values.plain();
     }
 
+    /** Writes the result of a method that has run, and so refuses nothing. */
+    JsonCodec forResult() {
+        return use == Use.ARGUMENT ? new RunCodec(values, version, Use.FACT) : this;
+    }
+
     /** Writes the result of the run. Without a parent, callers in any language may rely on its format. */
     JsonCodec toCallerOf(Run run) {
-        return run.start().hasParentInstance()
-                ? to(run.start().getParentInstance().getAppID())
-                : new RunCodec(values, version, !values.isStrict());
+        if (run.start().hasParentInstance()) {
+            return values.isOwn(run.start().getParentInstance().getAppID()) ? forResult() : values.plain();
+        }
+        boolean isStartedByClass = run.start().getInlayNotes().hasRunCall();
+        return new RunCodec(values, version, values.isStrict() && isStartedByClass ? Use.FACT : Use.OUTPUT);
     }
 
     @Override
@@ -41,13 +50,16 @@ final class RunCodec implements JsonCodec {
 
     @Override
     public byte[] encode(@Nullable Object value, Type type) {
-        return avoidsAdditions
-                ? values.encodePlainlyIfReadable(value, type)
-                : values.encode(value, type, version.mayRefuseValues());
+        return values.encode(value, type, use == Use.ARGUMENT && !version.mayRefuseValues() ? Use.FACT : use);
     }
 
     @Override
     public <T> @Nullable T decode(byte[] json, Type type) {
+        // Version 1 would read the neutral form of an inherited List<T> as a list of two.
+        if (type instanceof InheritedType && NeutralJson.valueOf(json) != null) {
+            version.requireCurrent();
+            return values.decode(json, type);
+        }
         return Values.isScalar(type) ? values.decode(json, type) : version.read(json, type, values);
     }
 }

@@ -132,7 +132,8 @@ record Signature(Method method, List<Type> parameters, Type result, ReturnStyle 
     }
 
     String writeResult(@Nullable Object value, JsonCodec codec) {
-        return hasResult() ? new String(codec.encode(value, result), StandardCharsets.UTF_8) : "";
+        JsonCodec writer = codec instanceof RunCodec ofRun ? ofRun.forResult() : codec;
+        return hasResult() ? new String(writer.encode(value, result), StandardCharsets.UTF_8) : "";
     }
 
     @Nullable Object readResult(String json, JsonCodec codec) {

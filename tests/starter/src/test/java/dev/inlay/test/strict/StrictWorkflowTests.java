@@ -4,35 +4,45 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
+import dev.inlay.job.Durable;
+import dev.inlay.job.JobClient;
 import dev.inlay.test.InlayTest;
 import dev.inlay.workflow.Activities;
 import dev.inlay.workflow.BlockingWorkflowClient;
 import dev.inlay.workflow.Query;
 import dev.inlay.workflow.Run;
+import dev.inlay.workflow.Signal;
 import dev.inlay.workflow.Update;
 import dev.inlay.workflow.Workflow;
 import dev.inlay.workflow.WorkflowClient;
 import dev.inlay.workflow.WorkflowContext;
+import java.time.Instant;
 import java.time.ZonedDateTime;
+import java.util.ArrayList;
+import java.util.Date;
 import java.util.List;
+import java.util.concurrent.CopyOnWriteArrayList;
 import org.junit.jupiter.api.Test;
 import org.springframework.beans.factory.annotation.Autowired;
 import org.springframework.boot.autoconfigure.SpringBootApplication;
 import org.springframework.context.annotation.Import;
 
-/** With version 2 of the defaults, each value arrives as it was sent or is refused before it is stored. */
+/** With version 2 of the defaults, each value arrives as it was sent or is refused before it has an effect. */
 @InlayTest(
         properties = {
             "spring.main.web-application-type=none",
             "inlay.defaults=2",
+            "spring.jackson.date-format=yyyy-MM-dd HH:mm",
             "inlay.workflows.queues.stays.rate=100/s"
         })
 class StrictWorkflowTests {
 
     private static final ZonedDateTime BERLIN = ZonedDateTime.parse("2031-03-01T00:30+01:00[Europe/Berlin]");
 
+    private static final Date MOMENT = Date.from(Instant.parse("2031-03-01T00:30:05.123Z"));
+
     @SpringBootApplication
-    @Import(Hotel.class)
+    @Import({Hotel.class, Mails.class})
     static class Application {}
 
     sealed interface Reply {}
@@ -43,6 +53,10 @@ class StrictWorkflowTests {
     static class Hotel {
         public Reply book(List<ZonedDateTime> days) {
             return new Booked(days);
+        }
+
+        public Date confirm(Date at) {
+            return at;
         }
 
         public Object lossy(Object any) {
@@ -79,17 +93,81 @@ class StrictWorkflowTests {
         }
     }
 
-    @Workflow
-    static class Lossy {
-        private final Hotel hotel;
+    static class Mails {
+        static final List<Date> SENT = new CopyOnWriteArrayList<>();
 
-        Lossy(Hotel hotel) {
+        @Durable
+        public void send(Date at) {
+            SENT.add(at);
+        }
+    }
+
+    @Workflow
+    static class Echo {
+        @Run
+        public Date run(Date at) {
+            return at;
+        }
+    }
+
+    @Workflow
+    static class Dated {
+        private final WorkflowContext flow;
+        private final Hotel hotel;
+        private final List<Date> seen = new ArrayList<>();
+
+        Dated(WorkflowContext flow, Hotel hotel) {
+            this.flow = flow;
             this.hotel = hotel;
         }
 
         @Run
-        public void run(Object place) {
+        public List<Date> run(Date at) {
+            flow.await(() -> seen.size() == 2);
+            seen.add(flow.child(Echo.class).run(at));
+            seen.add(flow.once(Date.class, () -> MOMENT));
+            return seen;
+        }
+
+        @Update
+        public Date confirm(Date at) {
+            Date confirmed = hotel.confirm(at);
+            seen.add(confirmed);
+            return confirmed;
+        }
+
+        @Signal
+        public void note(Date at) {
+            seen.add(at);
+        }
+    }
+
+    @Workflow
+    static class Lossy {
+        private final WorkflowContext flow;
+        private final Hotel hotel;
+        private boolean isUpdated;
+
+        Lossy(WorkflowContext flow, Hotel hotel) {
+            this.flow = flow;
+            this.hotel = hotel;
+        }
+
+        @Run
+        public Object run(Object place) {
             hotel.lossy(place.equals("argument") ? 5L : place);
+            flow.await(() -> isUpdated || place.equals("child"));
+            if (!place.equals("child")) {
+                flow.child(Lossy.class).run("child");
+            }
+            return 5L;
+        }
+
+        @Update
+        public Object update() {
+            hotel.lossy("update");
+            isUpdated = true;
+            return 5L;
         }
     }
 
@@ -112,15 +190,34 @@ class StrictWorkflowTests {
     }
 
     @Test
-    void aLossFailsAClientOrAnActivityAndStallsAWorkflow() {
+    void aDateFormatForTheRestApiChangesNoValue(@Autowired JobClient jobs) {
+        workflows.start(Dated.class, "dated", dated -> dated.run(MOMENT));
+        Date confirmed = workflows.update(Dated.class, "dated", dated -> dated.confirm(MOMENT));
+        workflows.signal(Dated.class, "dated", dated -> dated.note(MOMENT));
+        jobs.blocking().enqueue(Mails.class, mails -> mails.send(MOMENT));
+
+        assertThat(confirmed).isEqualTo(MOMENT);
+        assertThat(workflows.result("dated", Date[].class)).hasSize(4).containsOnly(MOMENT);
+        await().untilAsserted(() -> assertThat(Mails.SENT).containsExactly(MOMENT));
+    }
+
+    @Test
+    void aLossInAnArgumentFailsAClientAndStallsAWorkflow() {
         String loss = "is sent as Long, and arrives as Integer";
-        workflows.start(Lossy.class, "result", lossy -> lossy.run("result"));
         workflows.start(Lossy.class, "argument", lossy -> lossy.run("argument"));
 
         assertThatThrownBy(() -> workflows.start(Lossy.class, "input", lossy -> lossy.run(5L)))
                 .hasMessageContaining(loss);
-        assertThatThrownBy(() -> workflows.result("result", String.class)).hasMessageContaining(loss);
         await().untilAsserted(() ->
                 assertThat(workflows.get("argument").stuckReason()).contains(loss));
+    }
+
+    @Test
+    void aLossInAResultFailsNoActivityUpdateChildOrWorkflow() {
+        workflows.start(Lossy.class, "result", lossy -> lossy.run("result"));
+        Object updated = workflows.update(Lossy.class, "result", Lossy::update);
+
+        assertThat(updated).isEqualTo(5);
+        assertThat(workflows.result("result", Long.class)).isEqualTo(5);
     }
 }

@@ -95,6 +95,8 @@ class ValuesTests {
         }
     }
 
+    record Dated(Date at) {}
+
     record Sorted(SortedSet<String> names) {}
 
     sealed interface Reply<T> {}
@@ -242,7 +244,9 @@ class ValuesTests {
                         .<Untyped>decode(STRICT.encode(price, Untyped.class), Untyped.class)
                         .data())
                 .containsEntry("price", 19.9);
-        assertThat(STRICT.to("other").encode(STAY, Stay.class)).asString(UTF_8).doesNotContain("Berlin");
+        assertThat(STRICT.resultsTo("other").encode(STAY, Stay.class))
+                .asString(UTF_8)
+                .doesNotContain("Berlin");
     }
 
     @Test
@@ -270,7 +274,9 @@ class ValuesTests {
         fluent.token = "secret";
         return Stream.of(
                 Arguments.of(fluent, "Fluent.token arrives as null"),
-                Arguments.of(Timestamp.valueOf("2031-03-01 00:30:00.123456"), "Timestamp arrives with another value"),
+                Arguments.of(
+                        new Dated(Timestamp.valueOf("2031-03-01 00:30:00.123456")),
+                        "Dated.at is sent as Timestamp, and arrives as Date"),
                 Arguments.of(
                         new Untyped(Map.of("secret", 5L)), "Untyped.data[] is sent as Long, and arrives as Integer"),
                 Arguments.of(

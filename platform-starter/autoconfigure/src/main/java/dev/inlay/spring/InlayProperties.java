@@ -865,7 +865,7 @@ public record InlayProperties(
      * @param retention How long a workflow is kept after its end. Then it is purged, and its id is free. By default it is kept until
      *     it is purged by a call. Applies to workflows that end afterwards, and with WorkflowClient.applyRetention() to earlier ones.
      * @param queues Queues of workflow classes by name.
-     * @param strict Whether a value that would not arrive as it was sent is refused, and whether an unreadable type, an
+     * @param strict Whether an argument that would not arrive as it was sent is refused, and whether an unreadable type, an
      *     annotation without an effect or a catch block that cannot run stops the start. Otherwise these cause warnings. Defaults
      *     to false, but to true with inlay.defaults=2.
      * @param interruptActivities Whether a running attempt of an activity is interrupted when its workflow is cancelled, fails or

@@ -91,7 +91,7 @@ class WorkflowBranchTests {
                 .join());
         beans.start("w", "");
 
-        beans.assertStalled("w", "remove synchronized");
+        beans.assertStalled("w", "WorkflowContext.newLock");
     }
 
     @Test

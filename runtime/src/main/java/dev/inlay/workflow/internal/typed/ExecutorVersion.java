@@ -190,7 +190,10 @@ final class ExecutorVersion {
         return salt;
     }
 
-    /** Version 1 stores every value. One that is stored already is not refused in a replay. */
+    /** Version 1 stores a value that loses something, so its runs must stay readable for it. */
+ boolean readsNeutralForm() { return !isFirst; }
+
+/** Version 1 stores every value. One that is stored already is not refused in a replay. */
     boolean mayRefuseValues() {
         return !isFirst && !journal.isDecided();
     }

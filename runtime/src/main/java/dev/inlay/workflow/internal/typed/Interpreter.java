@@ -90,7 +90,7 @@ final class Interpreter implements AutoCloseable, Branches.Receiver {
                 added.corrections().rejected());
         this.flow = new Flow(run, catalog, parts);
         this.queue = new QueueEntry(
-                run, type.queue(), catalog.queueOf(type), parts, catalog.codec().plain());
+                run, type.queue(), catalog.queueOf(type), parts, catalog.codec());
         this.deadline = new Deadline(run, parts);
         beginStep(added);
     }

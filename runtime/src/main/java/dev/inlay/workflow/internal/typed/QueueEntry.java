@@ -140,7 +140,7 @@ private @Nullable Gate next() {
         // A resumed retry has another ticket than the run that has entered.
         String admission = Queues.admission(gate.id(), run.firstExecutionId());
         cancellation.waitUnlessInterrupted(
-                () -> entered.isDone() && (entered.json().equals("true") || admissions.contains(admission)));
+                () -> entered.isDone() && (isAdmittedAtOnce(entered) || admissions.contains(admission)));
         cancellation.throwIfInterrupted();
         if (gate.concurrency() == 0) {
             permits.remove(gate.id());
@@ -148,7 +148,9 @@ private @Nullable Gate next() {
         }
     }
 
-    /** Today's limits reach the queue in this way also if no further workflow enters it. */
+    private boolean isAdmittedAtOnce(Outcome entered) { return Boolean.TRUE.equals(QueueActivities.ENTER.signature().readResult(entered.json(), codec)); }
+
+/** Today's limits reach the queue in this way also if no further workflow enters it. */
     private void leave(String id) {
         Gate gate =
                 gates.stream().filter(each -> each.id().equals(id)).findFirst().orElse(new Gate(id, 0, 0));

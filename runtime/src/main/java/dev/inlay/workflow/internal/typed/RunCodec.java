@@ -50,14 +50,15 @@ final class RunCodec implements JsonCodec {
 
     @Override
     public byte[] encode(@Nullable Object value, Type type) {
-        return values.encode(value, type, use == Use.ARGUMENT && !version.mayRefuseValues() ? Use.FACT : use);
+        if (values.isStrict() && !version.readsNeutralForm()) { return values.encode(value, type, Use.OUTPUT); }
+return values.encode(value, type, use == Use.ARGUMENT && !version.mayRefuseValues() ? Use.FACT : use);
     }
 
     @Override
     public <T> @Nullable T decode(byte[] json, Type type) {
         // Version 1 would read the neutral form of an inherited List<T> as a list of two.
         if (type instanceof InheritedType && NeutralJson.valueOf(json) != null) {
-            version.requireCurrent();
+            version.requireSecond();
             return values.decode(json, type);
         }
         return Values.isScalar(type) ? values.decode(json, type) : version.read(json, type, values);

@@ -887,7 +887,9 @@ public record InlayProperties(
             @Nullable Boolean strict,
             @Nullable Boolean interruptActivities,
             @Nullable Duration activityStopTimeout,
-            @DefaultValue("false") boolean compactHistory, @Nullable Boolean exclusiveHandlers, @Nullable Boolean strictRuns) {
+            @DefaultValue("false") boolean compactHistory,
+            @Nullable Boolean exclusiveHandlers,
+            @Nullable Boolean strictRuns) {
 
         /** @throws IllegalArgumentException if the retention is not positive, the timeout is negative, or the settings contradict each other */
         @ConstructorBinding
@@ -913,9 +915,24 @@ public record InlayProperties(
         }
 
         /** Settings without those that version 3 of the defaults changes. */
-        public Workflows(boolean daprReminders, @Nullable Duration retention, Map<String, WorkflowQueue> queues, @Nullable Boolean strict,
-                @Nullable Boolean interruptActivities, @Nullable Duration activityStopTimeout, boolean compactHistory) {
-            this(daprReminders, retention, queues, strict, interruptActivities, activityStopTimeout, compactHistory, null, null);
+        public Workflows(
+                boolean daprReminders,
+                @Nullable Duration retention,
+                Map<String, WorkflowQueue> queues,
+                @Nullable Boolean strict,
+                @Nullable Boolean interruptActivities,
+                @Nullable Duration activityStopTimeout,
+                boolean compactHistory) {
+            this(
+                    daprReminders,
+                    retention,
+                    queues,
+                    strict,
+                    interruptActivities,
+                    activityStopTimeout,
+                    compactHistory,
+                    null,
+                    null);
         }
     }
 

@@ -1,6 +1,5 @@
 package dev.inlay.workflow.internal;
 
-import java.util.LinkedHashSet;
 import dev.inlay.protocol.internal.workflow.PurgingParent;
 import dev.inlay.time.TimeSource;
 import dev.inlay.workflow.internal.core.Instance;
@@ -10,6 +9,7 @@ import dev.inlay.workflow.internal.core.Refusal;
 import dev.inlay.workflow.internal.core.RetryPlan;
 import dev.inlay.workflow.internal.core.Run;
 import dev.inlay.workflow.internal.core.SideEffect;
+import java.util.LinkedHashSet;
 import java.util.Set;
 import java.util.function.Function;
 import java.util.stream.Collectors;
@@ -37,10 +37,12 @@ record Descendants(Function<String, Mono<Instance>> read, Messenger messenger, S
             if (run == null || !Lineages.isChildOf(run, parent)) {
                 return Mono.error(Refusal.NOT_FOUND.exception());
             } else if (!instance.hasEnded() && !force) {
-                return Mono.error((instance.history().stall() == null ? Refusal.NOT_COMPLETED : Refusal.STALLED).exception());
+                return Mono.error(
+                        (instance.history().stall() == null ? Refusal.NOT_COMPLETED : Refusal.STALLED).exception());
             }
             PurgingParent own = Lineages.asParent(run, appId);
-            Set<Child> present = Lineages.children(instance.history()).collect(Collectors.toCollection(LinkedHashSet::new));
+            Set<Child> present =
+                    Lineages.children(instance.history()).collect(Collectors.toCollection(LinkedHashSet::new));
             Flux<Integer> former = Flux.fromStream(() -> Lineages.formerChildren(run))
                     .filter(child -> !present.contains(child))
                     // No run has waited for a child that is still open, so the purge does not either.
@@ -61,8 +63,11 @@ record Descendants(Function<String, Mono<Instance>> read, Messenger messenger, S
         long forgotten = run.start().getInlayLineage().getForgottenChildren();
         if (forgotten > 0) {
             LoggerFactory.getLogger("dapr.runtime.wfengine")
-                    .warn("The purge of the workflow '{}' leaves {} children of its earliest runs, whose ids exceed the limit of its list"
-                            + " (cure: set inlay.workflows.retention, or let Inlay choose the ids of children)", run.instanceId(), forgotten);
+                    .warn(
+                            "The purge of the workflow '{}' leaves {} children of its earliest runs, whose ids exceed the limit of its list"
+                                    + " (cure: set inlay.workflows.retention, or let Inlay choose the ids of children)",
+                            run.instanceId(),
+                            forgotten);
         }
     }
 
@@ -112,7 +117,8 @@ record Descendants(Function<String, Mono<Instance>> read, Messenger messenger, S
 
     private static Mono<Void> startsOver(String subject) {
         return Mono.error(Refusal.INVALID.exception(
-                subject + " would start over and repeat all steps, also those that were not undone (cure: allow that with mayStartOver, or with --start-over in the CLI): ",
+                subject
+                        + " would start over and repeat all steps, also those that were not undone (cure: allow that with mayStartOver, or with --start-over in the CLI): ",
                 null));
     }
 }

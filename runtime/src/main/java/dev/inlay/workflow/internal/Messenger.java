@@ -1,6 +1,5 @@
 package dev.inlay.workflow.internal;
 
-import dev.inlay.protocol.internal.workflow.PurgingParent;
 import com.google.protobuf.Empty;
 import com.google.protobuf.Message;
 import dev.inlay.actor.ActorKey;
@@ -18,6 +17,7 @@ import dev.inlay.protocol.internal.workflow.BackendWorkflowState;
 import dev.inlay.protocol.internal.workflow.CreateWorkflowInstanceRequest;
 import dev.inlay.protocol.internal.workflow.HistoryEvent;
 import dev.inlay.protocol.internal.workflow.PurgeInstancesResponse;
+import dev.inlay.protocol.internal.workflow.PurgingParent;
 import dev.inlay.protocol.internal.workflow.RerunWorkflowFromEventRequest;
 import dev.inlay.protocol.internal.workflow.StopReasons;
 import dev.inlay.protocol.internal.workflow.WorkflowInstance;
@@ -116,7 +116,8 @@ final class Messenger {
     }
 
     /** Returns the number of workflows that were purged. */
-    Mono<Integer> purgeTree(String appId, String instanceId, boolean force, PurgingParent parent) { return call(appId, instanceId, Protocol.PURGE_TREE, purgeHeaders(force, false), parent)
+    Mono<Integer> purgeTree(String appId, String instanceId, boolean force, PurgingParent parent) {
+        return call(appId, instanceId, Protocol.PURGE_TREE, purgeHeaders(force, false), parent)
                 .flatMap(response -> response.body().toBytes(maxBodySize))
                 .map(body ->
                         Protocol.parse(PurgeInstancesResponse.parser(), body).getDeletedInstanceCount());

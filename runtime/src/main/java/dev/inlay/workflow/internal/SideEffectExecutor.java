@@ -126,8 +126,18 @@ final class SideEffectExecutor {
             case CREATE_START_TIMER -> reminders.createStartTimer(run);
             case START_CHILD -> messenger.start(appId, sideEffect.startOfChild(self.namespaceOrDefault()));
             case START_DETACHED -> startDetached(sideEffect);
-            case TERMINATE_CHILD -> stop(sideEffect, "terminate", Events.at(time.now()).setExecutionTerminated(ExecutionTerminatedEvent.newBuilder().setRecurse(true)));
- case CANCEL_CHILD -> stop(sideEffect, "cancel", Events.at(Events.instant(event.getTimestamp())).setEventRaised(Events.CANCELLATION));
+            case TERMINATE_CHILD ->
+                stop(
+                        sideEffect,
+                        "terminate",
+                        Events.at(time.now())
+                                .setExecutionTerminated(
+                                        ExecutionTerminatedEvent.newBuilder().setRecurse(true)));
+            case CANCEL_CHILD ->
+                stop(
+                        sideEffect,
+                        "cancel",
+                        Events.at(Events.instant(event.getTimestamp())).setEventRaised(Events.CANCELLATION));
             case TELL_PARENT ->
                 messenger.deliverIfExists(
                         appId,
@@ -157,16 +167,21 @@ final class SideEffectExecutor {
 
     private Mono<Void> stop(SideEffect child, String verb, HistoryEvent.Builder request) {
         String childId = child.event().getChildWorkflowInstanceCreated().getInstanceId();
-        HistoryEvent event = request.setRouter(child.event().getRouter().toBuilder().setSourceAppID(self.appId())).build();
+        HistoryEvent event = request.setRouter(
+                        child.event().getRouter().toBuilder().setSourceAppID(self.appId()))
+                .build();
         return messenger
                 .deliverIfExists(
                         child.appId(),
                         childId,
-                        new Arrival(event, 0, child.run().executionId())).onErrorComplete(error -> Refusal.of(error) == Refusal.ENDED)
+                        new Arrival(event, 0, child.run().executionId()))
+                .onErrorComplete(error -> Refusal.of(error) == Refusal.ENDED)
                 .onErrorResume(
                         error -> Refusal.of(error) == Refusal.INVALID || Refusal.of(error) == Refusal.DENIED,
                         refusal -> Mono.fromRunnable(() -> LOG.warn(
-                                "The workflow '{}' could not {} its child '{}': {}", child.run().instanceId(), verb,
+                                "The workflow '{}' could not {} its child '{}': {}",
+                                child.run().instanceId(),
+                                verb,
                                 childId,
                                 Refusal.messageOf(refusal))));
     }

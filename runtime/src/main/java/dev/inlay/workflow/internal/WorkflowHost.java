@@ -1,6 +1,5 @@
 package dev.inlay.workflow.internal;
 
-import dev.inlay.protocol.internal.workflow.PurgingParent;
 import dev.inlay.actor.ActorKey;
 import dev.inlay.actor.ActorMethodNotFoundException;
 import dev.inlay.actor.ActorTrigger;
@@ -14,6 +13,7 @@ import dev.inlay.protocol.internal.workflow.CreateWorkflowInstanceRequest;
 import dev.inlay.protocol.internal.workflow.DurableTimer;
 import dev.inlay.protocol.internal.workflow.HistoryEvent;
 import dev.inlay.protocol.internal.workflow.PurgeInstancesResponse;
+import dev.inlay.protocol.internal.workflow.PurgingParent;
 import dev.inlay.protocol.internal.workflow.RerunWorkflowFromEventRequest;
 import dev.inlay.protocol.internal.workflow.WorkflowInstance;
 import dev.inlay.protocol.internal.workflow.WorkflowMetadata;
@@ -126,7 +126,13 @@ final class WorkflowHost implements ActorHosts.Streaming {
                     actor.checkStops(Protocol.parse(AttemptIds.parser(), request))
                             .map(answer -> Protocol.response(answer.toByteArray()));
                 case Protocol.PURGE ->
-                    send(actor, new Request.Purge(force, false, Protocol.has(request, Protocol.BY_RETENTION), PurgingParent.getDefaultInstance()));
+                    send(
+                            actor,
+                            new Request.Purge(
+                                    force,
+                                    false,
+                                    Protocol.has(request, Protocol.BY_RETENTION),
+                                    PurgingParent.getDefaultInstance()));
                 case Protocol.PURGE_TREE ->
                     purgeTree(key.id(), actor, force, Protocol.parse(PurgingParent.parser(), request))
                             .map(count -> Protocol.response(PurgeInstancesResponse.newBuilder()
@@ -148,10 +154,12 @@ final class WorkflowHost implements ActorHosts.Streaming {
     }
 
     private Mono<Integer> purgeTree(String id, WorkflowActor actor, boolean force, PurgingParent parent) {
- return client.get().descendants().purge(id, force, parent)
-   .flatMap(count -> actor.receive(new Request.Purge(force, true, false, parent)).thenReturn(count + 1)); }
+        return client.get().descendants().purge(id, force, parent).flatMap(count -> actor.receive(
+                        new Request.Purge(force, true, false, parent))
+                .thenReturn(count + 1));
+    }
 
-private static Mono<InvokeResponse> send(WorkflowActor actor, Request request) {
+    private static Mono<InvokeResponse> send(WorkflowActor actor, Request request) {
         return Protocol.acknowledge(actor.receive(request));
     }
 

@@ -1,12 +1,11 @@
 package dev.inlay.workflow.internal;
 
-import dev.inlay.workflow.internal.core.Run;
-import dev.inlay.protocol.internal.workflow.PurgingParent;
 import dev.inlay.actor.internal.RuntimeActors;
 import dev.inlay.protocol.internal.workflow.CreateInstanceRequest;
 import dev.inlay.protocol.internal.workflow.EventRaisedEvent;
 import dev.inlay.protocol.internal.workflow.ExecutionTerminatedEvent;
 import dev.inlay.protocol.internal.workflow.HistoryEvent;
+import dev.inlay.protocol.internal.workflow.PurgingParent;
 import dev.inlay.protocol.internal.workflow.RerunWorkflowFromEventRequest;
 import dev.inlay.protocol.internal.workflow.WorkflowMetadata;
 import dev.inlay.time.TimeSource;
@@ -15,6 +14,7 @@ import dev.inlay.workflow.internal.core.Instance;
 import dev.inlay.workflow.internal.core.Refusal;
 import dev.inlay.workflow.internal.core.Rerun;
 import dev.inlay.workflow.internal.core.RetryPlan;
+import dev.inlay.workflow.internal.core.Run;
 import dev.inlay.workflow.internal.core.WithStart;
 import dev.inlay.workflow.internal.core.WorkflowException;
 import java.time.Duration;
@@ -34,14 +34,12 @@ public final class Workflows implements WorkflowOperations {
     /** Most waits for a workflow in this instance are over before it can move, and so need not watch placement. */
     private static final Duration FOLLOW_DELAY = Duration.ofSeconds(1);
 
-    
-
     private final RuntimeActors actors;
     private final ActorTypes types;
     private final Messenger messenger;
     private final QueuedStarts queuedStarts;
     private final QueuedRetries queuedRetries;
- private final Descendants descendants;
+    private final Descendants descendants;
     private final WorkflowHost host;
     private final Hosting hosting;
     private final StatusWatchers watchers;
@@ -71,7 +69,7 @@ public final class Workflows implements WorkflowOperations {
         this.events = new ClientEvents(types.self().appId(), time);
         this.retries = new ClientRetries(messenger, watchers, time);
         this.queuedRetries = new QueuedRetries(queues, time);
- this.descendants = new Descendants(this::read, messenger, types.self().appId(), time);
+        this.descendants = new Descendants(this::read, messenger, types.self().appId(), time);
         this.queuedStarts = new QueuedStarts(queues, this, retries.failureAfterClose(), time);
     }
 
@@ -157,7 +155,9 @@ public final class Workflows implements WorkflowOperations {
                                 .setRecurse(withChildren)
                                 .build())
                 : Mono.empty();
-        Mono<Integer> children = withChildren ? retries.patiently(descendants.purge(instanceId, force, PurgingParent.getDefaultInstance())) : Mono.just(0);
+        Mono<Integer> children = withChildren
+                ? retries.patiently(descendants.purge(instanceId, force, PurgingParent.getDefaultInstance()))
+                : Mono.just(0);
         Mono<Void> own = ClientRetries.purgedOnce(messenger.purge("", instanceId, force, false));
         Mono<Integer> all =
                 ended.then(children).flatMap(count -> retries.patiently(own).thenReturn(count + 1));
@@ -165,8 +165,8 @@ public final class Workflows implements WorkflowOperations {
     }
 
     Descendants descendants() {
- return descendants;
- }
+        return descendants;
+    }
 
     @Override
     public Mono<String> rerun(RerunWorkflowFromEventRequest request) {
@@ -191,8 +191,9 @@ public final class Workflows implements WorkflowOperations {
         return read(instanceId).flatMap(failed -> {
             RetryPlan plan = new RetryPlan(failed);
             Run run = Objects.requireNonNull(failed.run());
- return (mayStartOver ? Mono.<Void>empty() : descendants.checkRepeatsNoStep(plan, "the retry"))
-   .then(Mono.defer(() -> queuedRetries.retry(run, plan, retries.patiently(messenger.retry(run.instance())))));
+            return (mayStartOver ? Mono.<Void>empty() : descendants.checkRepeatsNoStep(plan, "the retry"))
+                    .then(Mono.defer(
+                            () -> queuedRetries.retry(run, plan, retries.patiently(messenger.retry(run.instance())))));
         });
     }
 

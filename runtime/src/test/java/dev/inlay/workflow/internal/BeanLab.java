@@ -1,6 +1,5 @@
 package dev.inlay.workflow.internal;
 
-import dev.inlay.workflow.internal.typed.ExecutorSettings;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.inlay.internal.call.CrashCounter;
@@ -20,12 +19,13 @@ import dev.inlay.workflow.WorkflowContext;
 import dev.inlay.workflow.WorkflowInfo;
 import dev.inlay.workflow.WorkflowStatus;
 import dev.inlay.workflow.internal.core.WorkflowTask;
-import dev.inlay.workflow.internal.typed.ActivityBean;
 import dev.inlay.workflow.internal.typed.BeanWorkflows;
-import dev.inlay.workflow.internal.typed.Proxies;
-import dev.inlay.workflow.internal.typed.QueueSettings;
-import dev.inlay.workflow.internal.typed.StopPolicy;
-import dev.inlay.workflow.internal.typed.WorkflowOutbox;
+import dev.inlay.workflow.internal.typed.ExecutorSettings;
+import dev.inlay.workflow.internal.typed.activity.ActivityBean;
+import dev.inlay.workflow.internal.typed.activity.StopPolicy;
+import dev.inlay.workflow.internal.typed.client.WorkflowOutbox;
+import dev.inlay.workflow.internal.typed.declaration.Proxies;
+import dev.inlay.workflow.internal.typed.declaration.QueueSettings;
 import java.io.IOException;
 import java.lang.reflect.InvocationHandler;
 import java.lang.reflect.Proxy;
@@ -78,7 +78,7 @@ final class BeanLab implements AutoCloseable {
     Map<String, QueueSettings> queues = Map.of();
 
     StopPolicy stops = new StopPolicy(null, null);
- ExecutorSettings executor = ExecutorSettings.UNSET;
+    ExecutorSettings executor = ExecutorSettings.UNSET;
     Duration stepTime = Duration.ZERO;
 
     boolean isStrict;

@@ -8,7 +8,7 @@ import dev.inlay.workflow.Activities;
 import dev.inlay.workflow.StartOptions;
 import dev.inlay.workflow.Workflow;
 import dev.inlay.workflow.WorkflowClient;
-import dev.inlay.workflow.internal.typed.ActivityBean;
+import dev.inlay.workflow.internal.typed.activity.ActivityBean;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.InputStream;
@@ -62,15 +62,23 @@ final class CompiledCode extends ClassLoader {
         };
         StringWriter errors = new StringWriter();
         boolean isCompiled = COMPILER.getTask(
-                        errors, new InMemory(), null, List.of("-parameters", "-proc:none", debugOption), null, List.of(file))
+                        errors,
+                        new InMemory(),
+                        null,
+                        List.of("-parameters", "-proc:none", debugOption),
+                        null,
+                        List.of(file))
                 .call();
         assertThat(isCompiled).as("%s", errors).isTrue();
     }
 
     static CompiledCode of(String source) {
-        return of(source, "-g:lines,source"); }
+        return of(source, "-g:lines,source");
+    }
 
- static CompiledCode of(String source, String debugOption) { return BY_SOURCE.computeIfAbsent(debugOption + source, absent -> new CompiledCode(source, debugOption)); }
+    static CompiledCode of(String source, String debugOption) {
+        return BY_SOURCE.computeIfAbsent(debugOption + source, absent -> new CompiledCode(source, debugOption));
+    }
 
     private final class InMemory extends ForwardingJavaFileManager<JavaFileManager> {
 

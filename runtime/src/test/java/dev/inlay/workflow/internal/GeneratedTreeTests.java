@@ -1,43 +1,22 @@
 package dev.inlay.workflow.internal;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.inlay.workflow.ActivityFailure;
-import dev.inlay.workflow.Signal;
 import dev.inlay.workflow.StartOptions;
-import dev.inlay.workflow.Task;
-import dev.inlay.workflow.TaskCancellation;
-import dev.inlay.workflow.Workflow;
-import dev.inlay.workflow.WorkflowCallException;
-import dev.inlay.workflow.WorkflowCancellation;
-import dev.inlay.workflow.WorkflowContext;
-import dev.inlay.workflow.WorkflowFailure;
 import dev.inlay.workflow.WorkflowStatus;
 import dev.inlay.workflow.internal.BeanLab.Script;
 import dev.inlay.workflow.internal.BeanLab.Scripted;
 import dev.inlay.workflow.internal.typed.ExecutorSettings;
-import dev.inlay.workflow.internal.typed.QueueSettings;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
-import java.util.concurrent.TimeUnit;
-import java.util.concurrent.locks.Lock;
-import java.util.concurrent.locks.ReentrantLock;
-import java.util.function.Function;
-import java.util.function.Supplier;
-import java.util.stream.IntStream;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
-import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.MethodSource;
-import org.junit.jupiter.params.provider.ValueSource;
 import reactor.core.publisher.Mono;
 
 /**
@@ -88,11 +67,14 @@ class GeneratedTreeTests {
             String label = input + i;
             Kind kind = Kind.values()[random.nextInt(Kind.values().length)];
             boolean nests = kind == Kind.CHILD || kind == Kind.CHILD_WITH_ID || kind == Kind.CONTINUE_AS_NEW;
-            kind = (nests && depth == 0) || (kind == Kind.LATE_APPROVAL && (!isRoot))  ? Kind.STEP : kind;
-            List<Integer> prices = random.ints(1 + random.nextInt(4), 1, 1000).boxed().toList();
+            kind = (nests && depth == 0) || (kind == Kind.LATE_APPROVAL && (!isRoot)) ? Kind.STEP : kind;
+            List<Integer> prices =
+                    random.ints(1 + random.nextInt(4), 1, 1000).boxed().toList();
             program.add(new Statement(kind, label, prices));
             switch (kind) {
-                case BASKET -> expected.add(label + "=" + prices.stream().mapToInt(price -> price).sum());
+                case BASKET ->
+                    expected.add(label + "="
+                            + prices.stream().mapToInt(price -> price).sum());
                 case CHILD, CHILD_WITH_ID -> generate(label, depth - 1, false);
                 case CONTINUE_AS_NEW -> {
                     generate(label, depth - 1, isRoot);
@@ -121,7 +103,8 @@ class GeneratedTreeTests {
                 case BASKET, LATE_APPROVAL -> {
                     boolean isBasket = statement.kind() == Kind.BASKET;
                     run.shop.echo("open " + label + " " + run.flow.id());
-                    run.flow.await(() -> total[1] == (isBasket ? statement.prices().size() : 1));
+                    run.flow.await(
+                            () -> total[1] == (isBasket ? statement.prices().size() : 1));
                     String sum = isBasket ? "" + total[0] : "";
                     total[0] = 0;
                     total[1] = 0;
@@ -147,7 +130,8 @@ class GeneratedTreeTests {
         Lab lab = beans.lab;
         generate("s", 3, true);
         beans.deploy(this::execute);
-        beans.send(beans.client().start(Script.class, StartOptions.withId("w").timeout(TIMEOUT), script -> script.run("s")));
+        beans.send(beans.client()
+                .start(Script.class, StartOptions.withId("w").timeout(TIMEOUT), script -> script.run("s")));
 
         List<String> effects = new ArrayList<>();
         while (beans.info("w").status() != WorkflowStatus.COMPLETED) {
@@ -155,7 +139,9 @@ class GeneratedTreeTests {
             List<String> calls = List.copyOf(beans.calls);
             beans.calls.clear();
             assertThat(calls).as("the progress after %s", effects).isNotEmpty();
-            calls.stream().filter(call -> call.contains("=") && !beans.failing.contains(call)).forEach(effects::add);
+            calls.stream()
+                    .filter(call -> call.contains("=") && !beans.failing.contains(call))
+                    .forEach(effects::add);
             if (random.nextInt(3) == 0) {
                 lab.killAll();
             }
@@ -164,9 +150,13 @@ class GeneratedTreeTests {
         beans.calls.stream().filter(call -> call.contains("=")).forEach(effects::add);
         assertThat(effects).isEqualTo(expected);
 
-        List<String> successors = chosenIds.stream().filter(id -> random.nextBoolean() && programs.keySet().stream().noneMatch(other -> other.startsWith(id) && !other.equals(id))).toList();
+        List<String> successors = chosenIds.stream()
+                .filter(id -> random.nextBoolean()
+                        && programs.keySet().stream().noneMatch(other -> other.startsWith(id) && !other.equals(id)))
+                .toList();
         programs.put("successor", List.of());
-        successors.forEach(id -> beans.send(beans.client().start(Script.class, StartOptions.withId(id).replaceEnded(), script -> script.run("successor"))));
+        successors.forEach(id -> beans.send(beans.client()
+                .start(Script.class, StartOptions.withId(id).replaceEnded(), script -> script.run("successor"))));
         beans.send(beans.client().purge("w"));
         assertThat(successors).allMatch(id -> beans.info(id) != null);
         assertThat(lab.keys()).allMatch(key -> successors.stream().anyMatch(id -> key.startsWith(id + "||")));
@@ -179,7 +169,8 @@ class GeneratedTreeTests {
         } else if (last.startsWith("open ")) {
             String label = last.split(" ", -1)[1];
             String id = last.split(" ", -1)[2];
-            Statement waiting = programs.get(label.substring(0, label.length() - 1)).get(label.charAt(label.length() - 1) - '0');
+            Statement waiting =
+                    programs.get(label.substring(0, label.length() - 1)).get(label.charAt(label.length() - 1) - '0');
             if (waiting.kind() == Kind.LATE_APPROVAL) {
                 beans.lab.pass(TIMEOUT);
                 assertThat(beans.info("w").status()).isEqualTo(WorkflowStatus.FAILED);

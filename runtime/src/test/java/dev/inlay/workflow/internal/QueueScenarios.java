@@ -10,7 +10,7 @@ import dev.inlay.workflow.internal.BeanLab.ChangedShop;
 import dev.inlay.workflow.internal.BeanLab.Script;
 import dev.inlay.workflow.internal.BeanLab.Scripted;
 import dev.inlay.workflow.internal.BeanLab.Shop;
-import dev.inlay.workflow.internal.typed.QueueSettings;
+import dev.inlay.workflow.internal.typed.declaration.QueueSettings;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;

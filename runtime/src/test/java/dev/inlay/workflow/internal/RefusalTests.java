@@ -10,7 +10,7 @@ import dev.inlay.workflow.StartOptions;
 import dev.inlay.workflow.WorkflowClient;
 import dev.inlay.workflow.internal.BeanLab.Script;
 import dev.inlay.workflow.internal.core.Refusal;
-import dev.inlay.workflow.internal.typed.WorkflowOutbox;
+import dev.inlay.workflow.internal.typed.client.WorkflowOutbox;
 import io.grpc.Status;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Supplier;

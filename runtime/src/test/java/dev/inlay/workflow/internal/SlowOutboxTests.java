@@ -7,7 +7,7 @@ import dev.inlay.pubsub.PublishRequest;
 import dev.inlay.workflow.WorkflowClient;
 import dev.inlay.workflow.WorkflowStatus;
 import dev.inlay.workflow.internal.BeanLab.Script;
-import dev.inlay.workflow.internal.typed.WorkflowOutbox;
+import dev.inlay.workflow.internal.typed.client.WorkflowOutbox;
 import java.time.Duration;
 import java.util.List;
 import java.util.function.Supplier;

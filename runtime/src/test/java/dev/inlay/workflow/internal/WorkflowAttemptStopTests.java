@@ -10,7 +10,7 @@ import dev.inlay.workflow.Workflow;
 import dev.inlay.workflow.WorkflowCancellation;
 import dev.inlay.workflow.WorkflowContext;
 import dev.inlay.workflow.WorkflowFailure;
-import dev.inlay.workflow.internal.typed.StopPolicy;
+import dev.inlay.workflow.internal.typed.activity.StopPolicy;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;

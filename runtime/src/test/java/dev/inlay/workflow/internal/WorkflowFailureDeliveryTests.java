@@ -4,41 +4,24 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.inlay.workflow.ActivityFailure;
-import dev.inlay.workflow.Signal;
 import dev.inlay.workflow.StartOptions;
 import dev.inlay.workflow.Task;
 import dev.inlay.workflow.TaskCancellation;
-import dev.inlay.workflow.Workflow;
-import dev.inlay.workflow.WorkflowCallException;
 import dev.inlay.workflow.WorkflowCancellation;
-import dev.inlay.workflow.WorkflowContext;
 import dev.inlay.workflow.WorkflowFailure;
 import dev.inlay.workflow.WorkflowStatus;
 import dev.inlay.workflow.internal.BeanLab.Script;
 import dev.inlay.workflow.internal.BeanLab.Scripted;
 import dev.inlay.workflow.internal.typed.ExecutorSettings;
-import dev.inlay.workflow.internal.typed.QueueSettings;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
-import java.util.Random;
-import java.util.concurrent.TimeUnit;
-import java.util.concurrent.locks.Lock;
-import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Function;
-import java.util.function.Supplier;
-import java.util.stream.IntStream;
-import java.util.stream.LongStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
-import org.junit.jupiter.params.provider.EnumSource;
-import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
-import reactor.core.publisher.Mono;
 
 /** A failure or a reason to stop arrives where it belongs. */
 class WorkflowFailureDeliveryTests {
@@ -55,11 +38,17 @@ class WorkflowFailureDeliveryTests {
 
     private void startWithTimeout(Function<Scripted, String> code) {
         beans.deploy(code);
-        beans.send(beans.client().start(Script.class, StartOptions.withId("w").timeout(Duration.ofMinutes(10)), script -> script.run("")));
+        beans.send(beans.client()
+                .start(
+                        Script.class,
+                        StartOptions.withId("w").timeout(Duration.ofMinutes(10)),
+                        script -> script.run("")));
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"cancel timeout signal", "timeout cancel signal", "signal timeout cancel", "signal signal cancel"})
+    @ValueSource(
+            strings = {"cancel timeout signal", "timeout cancel signal", "signal timeout cancel", "signal signal cancel"
+            })
     void eachReasonToStopIsDeliveredAfterAnyOther(String reasons) {
         startWithTimeout(run -> {
             run.onSignal = item -> {
@@ -70,7 +59,10 @@ class WorkflowFailureDeliveryTests {
                 try {
                     run.flow.sleep(Duration.ofDays(1));
                 } catch (WorkflowFailure e) {
-                    got.add(e instanceof WorkflowCancellation ? "cancel" : e.getMessage().equals("signal") ? "signal" : "timeout");
+                    got.add(
+                            e instanceof WorkflowCancellation
+                                    ? "cancel"
+                                    : e.getMessage().equals("signal") ? "signal" : "timeout");
                 }
             }
             return String.join(" ", got);
@@ -146,7 +138,8 @@ class WorkflowFailureDeliveryTests {
             try {
                 return switch (place) {
                     case "call" -> run.shop.insist("charge");
-                    case "task" -> run.flow.async(() -> run.shop.insist("charge")).join();
+                    case "task" ->
+                        run.flow.async(() -> run.shop.insist("charge")).join();
                     default -> run.next();
                 };
             } catch (ActivityFailure declined) {
@@ -156,7 +149,8 @@ class WorkflowFailureDeliveryTests {
         beans.start("w", "");
         beans.signal("w", "text");
 
-        assertThat(lab.end("w").getFailureDetails().getErrorMessage().contains("text is broken")).isEqualTo(status == WorkflowStatus.FAILED);
+        assertThat(lab.end("w").getFailureDetails().getErrorMessage().contains("text is broken"))
+                .isEqualTo(status == WorkflowStatus.FAILED);
         assertThat(beans.info("w").status()).isEqualTo(status);
     }
 
@@ -198,8 +192,7 @@ class WorkflowFailureDeliveryTests {
 
     @Test
     void aFinallyBlockRunsAfterACancellationInAClassWithoutLineNumbers() {
-        beans.deploy(CompiledCode.of(
-                """
+        beans.deploy(CompiledCode.of("""
                 @Activities interface Machines { Mono<String> compute(); void note(String text); }
                 record Rental(List<String> effects, Mono<?> minute) implements Machines {
                     public Mono<String> compute() { return minute.thenReturn("done"); }
@@ -220,21 +213,22 @@ class WorkflowFailureDeliveryTests {
                         machines.note("publish");
                         return "";
                     }
-                }""",
-                "-g:none"));
+                }""", "-g:none"));
         List<String> ids = List.of("ends", "returns", "continues");
         ids.forEach(id -> lab.start("Script", id, '"' + id + '"'));
         lab.pass(Duration.ofSeconds(10));
         ids.forEach(beans::cancel);
         lab.pass(MINUTE);
 
-        assertThat(beans.calls).containsExactlyInAnyOrderElementsOf(ids.stream().flatMap(id -> List.of("wipe " + id, "return " + id).stream()).toList());
+        assertThat(beans.calls)
+                .containsExactlyInAnyOrderElementsOf(ids.stream()
+                        .flatMap(id -> List.of("wipe " + id, "return " + id).stream())
+                        .toList());
     }
 
     @Test
     void eachJoinReturnsTheSameObject() {
-        beans.deploy(CompiledCode.of(
-                """
+        beans.deploy(CompiledCode.of("""
                 @Activities interface Mail { List<String> readers(); }
                 record Post(List<String> effects, Mono<?> minute) implements Mail {
                     public List<String> readers() { return List.of("ann", "bob"); }

@@ -1,44 +1,28 @@
 package dev.inlay.workflow.internal;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.inlay.workflow.ActivityFailure;
 import dev.inlay.workflow.Signal;
-import dev.inlay.workflow.StartOptions;
 import dev.inlay.workflow.Task;
-import dev.inlay.workflow.TaskCancellation;
 import dev.inlay.workflow.Workflow;
-import dev.inlay.workflow.WorkflowCallException;
-import dev.inlay.workflow.WorkflowCancellation;
 import dev.inlay.workflow.WorkflowContext;
 import dev.inlay.workflow.WorkflowFailure;
 import dev.inlay.workflow.WorkflowStatus;
 import dev.inlay.workflow.internal.BeanLab.Script;
 import dev.inlay.workflow.internal.BeanLab.Scripted;
 import dev.inlay.workflow.internal.typed.ExecutorSettings;
-import dev.inlay.workflow.internal.typed.QueueSettings;
 import java.time.Duration;
-import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
-import java.util.Random;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.Lock;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Function;
 import java.util.function.Supplier;
-import java.util.stream.IntStream;
-import java.util.stream.LongStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
-import org.junit.jupiter.params.provider.EnumSource;
-import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
-import reactor.core.publisher.Mono;
 
 /** Signal and update methods that wait, and the locks of a workflow. */
 class WorkflowHandlerTests {
@@ -53,7 +37,8 @@ class WorkflowHandlerTests {
         beans.close();
     }
 
-    @Workflow("Script") interface Aborting extends Script {
+    @Workflow("Script")
+    interface Aborting extends Script {
 
         @Signal(concurrent = true)
         void abort();
@@ -109,7 +94,10 @@ class WorkflowHandlerTests {
             run.onSignal = item -> run.total += switch (kind) {
                 case "call" -> run.price(item);
                 case "task" -> run.flow.async(() -> run.price(item)).join();
-                case "race" -> (Integer) run.flow.any(List.of(run.flow.async(() -> run.price(item)), run.flow.timer(Duration.ofDays(1)))).join();
+                case "race" ->
+                    (Integer) run.flow
+                            .any(List.of(run.flow.async(() -> run.price(item)), run.flow.timer(Duration.ofDays(1))))
+                            .join();
                 default -> Integer.parseInt(run.flow.child(Script.class).run(item));
             };
             return run.totalOf(3);
@@ -236,14 +224,16 @@ class WorkflowHandlerTests {
     void theWaitForALockEndsByItsTimeoutOrACancellation() {
         start(false, false, run -> {
             run.lock.lock();
-            run.flow.async(() -> {
-                try {
-                    run.shop.echo(run.lock.tryLock() + " " + run.lock.tryLock(5, TimeUnit.SECONDS));
-                } catch (InterruptedException e) {
-                    throw new AssertionError(e);
-                }
-                add(run, "1");
-            }).join();
+            run.flow
+                    .async(() -> {
+                        try {
+                            run.shop.echo(run.lock.tryLock() + " " + run.lock.tryLock(5, TimeUnit.SECONDS));
+                        } catch (InterruptedException e) {
+                            throw new AssertionError(e);
+                        }
+                        add(run, "1");
+                    })
+                    .join();
             return "";
         });
         lab.pass(MINUTE);
@@ -276,7 +266,9 @@ class WorkflowHandlerTests {
                 }
             };
             if (kind.equals("lock") || kind.equals("task")) {
-                return kind.equals("lock") ? locked.get() : run.flow.async(locked).join();
+                return kind.equals("lock")
+                        ? locked.get()
+                        : run.flow.async(locked).join();
             }
             synchronized (kind.equals("this") ? run : run.monitor) {
                 return run.shop.echo("pay");
@@ -299,7 +291,9 @@ class WorkflowHandlerTests {
             try {
                 run.onSignal = item -> run.items.add(tenant.get());
                 return run.flow.async(() -> run.shop.echo(tenant.get())).join()
-                        + run.flow.async(() -> run.shop.echo(tenant.get()) + run.next()).join();
+                        + run.flow
+                                .async(() -> run.shop.echo(tenant.get()) + run.next())
+                                .join();
             } finally {
                 tenant.remove();
             }

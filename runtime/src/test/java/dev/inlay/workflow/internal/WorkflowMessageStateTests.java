@@ -3,41 +3,21 @@ package dev.inlay.workflow.internal;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.inlay.workflow.ActivityFailure;
-import dev.inlay.workflow.Signal;
 import dev.inlay.workflow.StartOptions;
-import dev.inlay.workflow.Task;
-import dev.inlay.workflow.TaskCancellation;
-import dev.inlay.workflow.Workflow;
-import dev.inlay.workflow.WorkflowCallException;
-import dev.inlay.workflow.WorkflowCancellation;
-import dev.inlay.workflow.WorkflowContext;
 import dev.inlay.workflow.WorkflowFailure;
-import dev.inlay.workflow.WorkflowStatus;
 import dev.inlay.workflow.internal.BeanLab.Script;
 import dev.inlay.workflow.internal.BeanLab.Scripted;
 import dev.inlay.workflow.internal.typed.ExecutorSettings;
-import dev.inlay.workflow.internal.typed.QueueSettings;
+import dev.inlay.workflow.internal.typed.declaration.QueueSettings;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Random;
-import java.util.concurrent.TimeUnit;
-import java.util.concurrent.locks.Lock;
-import java.util.concurrent.locks.ReentrantLock;
-import java.util.function.Function;
-import java.util.function.Supplier;
-import java.util.stream.IntStream;
-import java.util.stream.LongStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
-import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.MethodSource;
-import org.junit.jupiter.params.provider.ValueSource;
 import reactor.core.publisher.Mono;
 
 /** In each state of a run, a message is acted on, or its sender is told. */
@@ -46,8 +26,21 @@ class WorkflowMessageStateTests {
     private static final Duration HOUR = Duration.ofHours(1);
 
     enum State {
-        SCHEDULED, PENDING, WAITING, IN_ACTIVITY, SUSPENDED, STALLED, CONTINUING, RETURNED, FAILING, COMPENSATING,
-        CANCELLED_WHILE_SCHEDULED, CANCELLED_IN_ACTIVITY, CANCELLED_WHILE_SUSPENDED, CANCELLED_WHILE_STALLED, TIMED_OUT_IN_ACTIVITY,
+        SCHEDULED,
+        PENDING,
+        WAITING,
+        IN_ACTIVITY,
+        SUSPENDED,
+        STALLED,
+        CONTINUING,
+        RETURNED,
+        FAILING,
+        COMPENSATING,
+        CANCELLED_WHILE_SCHEDULED,
+        CANCELLED_IN_ACTIVITY,
+        CANCELLED_WHILE_SUSPENDED,
+        CANCELLED_WHILE_STALLED,
+        TIMED_OUT_IN_ACTIVITY,
         ENDED
     }
 
@@ -80,7 +73,8 @@ class WorkflowMessageStateTests {
             throw new IllegalStateException("a bug");
         }
         switch (run.input.equals("next") ? State.WAITING : state) {
-            case IN_ACTIVITY, CANCELLED_IN_ACTIVITY, TIMED_OUT_IN_ACTIVITY -> run.shop.slow("work").block();
+            case IN_ACTIVITY, CANCELLED_IN_ACTIVITY, TIMED_OUT_IN_ACTIVITY ->
+                run.shop.slow("work").block();
             case CONTINUING, RETURNED, FAILING -> {
                 run.flow.async(() -> run.shop.slow("mail").block());
                 run.flow.sleep(Duration.ofSeconds(1));
@@ -114,8 +108,15 @@ class WorkflowMessageStateTests {
         }
         beans.deploy(run -> code(run, state));
         beans.start("ahead", "ahead");
-        StartOptions options = StartOptions.withId("w").timeout(state == State.TIMED_OUT_IN_ACTIVITY ? Duration.ofSeconds(2) : HOUR);
-        beans.send(beans.client().start(Script.class, state.name().endsWith("SCHEDULED") ? options.startAt(lab.time.now().plusSeconds(20)) : options, script -> script.run("")));
+        StartOptions options =
+                StartOptions.withId("w").timeout(state == State.TIMED_OUT_IN_ACTIVITY ? Duration.ofSeconds(2) : HOUR);
+        beans.send(beans.client()
+                .start(
+                        Script.class,
+                        state.name().endsWith("SCHEDULED")
+                                ? options.startAt(lab.time.now().plusSeconds(20))
+                                : options,
+                        script -> script.run("")));
         lab.pass(Duration.ofSeconds(5));
         if (state.name().endsWith("SUSPENDED")) {
             beans.send(beans.client().suspend("w"));
@@ -137,10 +138,14 @@ class WorkflowMessageStateTests {
         lab.pass(HOUR.multipliedBy(2));
 
         assertThat(lab.status("w")).matches(Workflows::hasEnded);
-        boolean isStopping = state.name().contains("CANCELLED") || state == State.TIMED_OUT_IN_ACTIVITY || state == State.ENDED;
+        boolean isStopping =
+                state.name().contains("CANCELLED") || state == State.TIMED_OUT_IN_ACTIVITY || state == State.ENDED;
         // With Dapr's reminders, a signal is acknowledged before the code has seen it.
-        boolean isAcknowledged = writesDaprReminders && !isUpdate && state.name().endsWith("_IN_ACTIVITY");
-        assertThat(beans.calls.contains("pay")).as("booked, after %s", refusals).isEqualTo(!isStopping || isAcknowledged);
+        boolean isAcknowledged =
+                writesDaprReminders && !isUpdate && state.name().endsWith("_IN_ACTIVITY");
+        assertThat(beans.calls.contains("pay"))
+                .as("booked, after %s", refusals)
+                .isEqualTo(!isStopping || isAcknowledged);
         if (!beans.calls.contains("pay")) {
             assertThat(refusals).hasSize(1);
         } else if (!isUpdate) {
@@ -174,7 +179,8 @@ class WorkflowMessageStateTests {
         assertThatThrownBy(() -> beans.update("w", "1", "cup")).hasMessageContaining("has ended");
         beans.lab.killAll();
         beans.result("w");
-        assertThat(beans.query(beans.client().query(Script.class, "w", Script::items))).isEmpty();
+        assertThat(beans.query(beans.client().query(Script.class, "w", Script::items)))
+                .isEmpty();
     }
 
     @Test
@@ -192,7 +198,8 @@ class WorkflowMessageStateTests {
 
         assertThatThrownBy(() -> beans.result("w")).hasMessageContaining("reject");
         assertThat(beans.calls).containsExactly("pay");
-        assertThat(beans.query(beans.client().query(Script.class, "w", Script::items))).contains("pay");
+        assertThat(beans.query(beans.client().query(Script.class, "w", Script::items)))
+                .contains("pay");
     }
 
     @Test
@@ -207,12 +214,19 @@ class WorkflowMessageStateTests {
         List<String> accepted = new ArrayList<>();
         for (int i = 0; i < 40; i++) {
             String item = (i % 3 == 0 ? "pay " : "note ") + i;
-            beans.client().signal(Script.class, "w", script -> script.add(item)).subscribe(null, refusal -> {}, () -> accepted.add(item));
+            beans.client()
+                    .signal(Script.class, "w", script -> script.add(item))
+                    .subscribe(null, refusal -> {}, () -> accepted.add(item));
         }
         beans.lab.pass(Duration.ofMinutes(2));
 
         assertThat(accepted).filteredOn(item -> item.startsWith("note")).hasSize(26);
-        assertThat(beans.calls).filteredOn(call -> call.startsWith("pay")).containsExactlyInAnyOrderElementsOf(accepted.stream().filter(item -> item.startsWith("pay")).toList());
-        assertThat(beans.query(beans.client().query(Script.class, "w", Script::items))).containsAll(accepted).doesNotContain("pay 0");
+        assertThat(beans.calls)
+                .filteredOn(call -> call.startsWith("pay"))
+                .containsExactlyInAnyOrderElementsOf(
+                        accepted.stream().filter(item -> item.startsWith("pay")).toList());
+        assertThat(beans.query(beans.client().query(Script.class, "w", Script::items)))
+                .containsAll(accepted)
+                .doesNotContain("pay 0");
     }
 }

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.inlay.workflow.WorkflowClient;
 import dev.inlay.workflow.internal.BeanLab.Script;
-import dev.inlay.workflow.internal.typed.QueueSettings;
+import dev.inlay.workflow.internal.typed.declaration.QueueSettings;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;

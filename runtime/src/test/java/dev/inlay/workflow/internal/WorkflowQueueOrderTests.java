@@ -16,7 +16,7 @@ import dev.inlay.workflow.internal.BeanLab.Scripted;
 import dev.inlay.workflow.internal.core.QueueRoute;
 import dev.inlay.workflow.internal.core.Run;
 import dev.inlay.workflow.internal.typed.BeanWorkflows;
-import dev.inlay.workflow.internal.typed.WorkflowOutbox;
+import dev.inlay.workflow.internal.typed.client.WorkflowOutbox;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;

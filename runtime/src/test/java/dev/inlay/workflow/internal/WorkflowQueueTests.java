@@ -7,7 +7,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import dev.inlay.workflow.WorkflowStatus;
 import dev.inlay.workflow.internal.BeanLab.Script;
 import dev.inlay.workflow.internal.BeanLab.Scripted;
-import dev.inlay.workflow.internal.typed.QueueSettings;
+import dev.inlay.workflow.internal.typed.declaration.QueueSettings;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;

@@ -10,7 +10,7 @@ import dev.inlay.workflow.Workflow;
 import dev.inlay.workflow.WorkflowContext;
 import dev.inlay.workflow.WorkflowStatus;
 import dev.inlay.workflow.internal.BeanLab.Script;
-import dev.inlay.workflow.internal.typed.QueueSettings;
+import dev.inlay.workflow.internal.typed.declaration.QueueSettings;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -236,13 +236,17 @@ class WorkflowRetryTests {
 
     @Test
     void aFailedChildContinuesUnderItsIdAndCannotBeRetriedAlone() {
-        start(run ->
-                run.input.isEmpty() ? run.flow.child(Script.class).run("ship") : run.shop.echo("") + run.shop.echo(run.input) + run.next()); awaitFailure();
+        start(run -> run.input.isEmpty()
+                ? run.flow.child(Script.class).run("ship")
+                : run.shop.echo("") + run.shop.echo(run.input) + run.next());
+        awaitFailure();
 
         assertThatThrownBy(() -> lab.result(beans.client().retry("w:0000"))).hasMessageContaining("retry its parent");
-        repairAndRetry(); beans.signal("w:0000", "ped");
+        repairAndRetry();
+        beans.signal("w:0000", "ped");
 
- assertThat(beans.result("w")).isEqualTo("shipped"); assertThat(beans.calls).containsExactly("ship");
+        assertThat(beans.result("w")).isEqualTo("shipped");
+        assertThat(beans.calls).containsExactly("ship");
     }
 
     @Test

@@ -1,45 +1,22 @@
 package dev.inlay.workflow.internal;
 
-import dev.inlay.protocol.internal.workflow.RerunWorkflowFromEventRequest;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.inlay.workflow.ActivityFailure;
-import dev.inlay.workflow.Signal;
+import dev.inlay.protocol.internal.workflow.RerunWorkflowFromEventRequest;
 import dev.inlay.workflow.StartOptions;
 import dev.inlay.workflow.Task;
-import dev.inlay.workflow.TaskCancellation;
-import dev.inlay.workflow.Workflow;
-import dev.inlay.workflow.WorkflowCallException;
-import dev.inlay.workflow.WorkflowCancellation;
-import dev.inlay.workflow.WorkflowContext;
-import dev.inlay.workflow.WorkflowFailure;
 import dev.inlay.workflow.WorkflowStatus;
 import dev.inlay.workflow.internal.BeanLab.Script;
 import dev.inlay.workflow.internal.BeanLab.Scripted;
-import dev.inlay.workflow.internal.typed.ExecutorSettings;
-import dev.inlay.workflow.internal.typed.QueueSettings;
 import java.time.Duration;
-import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Random;
-import java.util.concurrent.TimeUnit;
-import java.util.concurrent.locks.Lock;
-import java.util.concurrent.locks.ReentrantLock;
-import java.util.function.Function;
-import java.util.function.Supplier;
-import java.util.stream.IntStream;
-import java.util.stream.LongStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
-import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
-import reactor.core.publisher.Mono;
 
 /** A retry, a purge, a cancellation and the retention reach the descendants of a workflow, and no other workflow. */
 class WorkflowTreeTests {
@@ -55,7 +32,8 @@ class WorkflowTreeTests {
     }
 
     private void replace(String id, String input) {
-        beans.send(beans.client().start(Script.class, StartOptions.withId(id).replaceEnded(), script -> script.run(input)));
+        beans.send(beans.client()
+                .start(Script.class, StartOptions.withId(id).replaceEnded(), script -> script.run(input)));
     }
 
     private static String child(Scripted run, String id, String input) {
@@ -69,7 +47,12 @@ class WorkflowTreeTests {
         lab.end("w");
         replace("w", "second");
         lab.end("w");
-        lab.result(lab.client().rerun(RerunWorkflowFromEventRequest.newBuilder().setSourceInstanceID("w").setNewInstanceID("copy").setEventID(1).build()));
+        lab.result(lab.client()
+                .rerun(RerunWorkflowFromEventRequest.newBuilder()
+                        .setSourceInstanceID("w")
+                        .setNewInstanceID("copy")
+                        .setEventID(1)
+                        .build()));
         lab.end("copy");
 
         beans.send(beans.client().purge("copy"));
@@ -92,7 +75,12 @@ class WorkflowTreeTests {
         beans.start("w", "0");
         lab.end("w");
 
-        assertThat(lab.result(lab.client().read("w")).run().start().getInlayLineage().getSerializedSize()).isLessThan(100);
+        assertThat(lab.result(lab.client().read("w"))
+                        .run()
+                        .start()
+                        .getInlayLineage()
+                        .getSerializedSize())
+                .isLessThan(100);
         assertThat(lab.result(lab.client().purge("w", true, false))).isEqualTo(101);
     }
 
@@ -107,9 +95,15 @@ class WorkflowTreeTests {
         });
         beans.start("w", "0");
         lab.end("w");
-        long forgotten = lab.result(lab.client().read("w")).run().start().getInlayLineage().getForgottenChildren();
+        long forgotten = lab.result(lab.client().read("w"))
+                .run()
+                .start()
+                .getInlayLineage()
+                .getForgottenChildren();
 
-        assertThat(lab.result(lab.client().purge("w", true, false))).isBetween(120, 140).isEqualTo(201 - (int) forgotten);
+        assertThat(lab.result(lab.client().purge("w", true, false)))
+                .isBetween(120, 140)
+                .isEqualTo(201 - (int) forgotten);
         assertThat(beans.info("199" + "x".repeat(240))).isNull();
     }
 
@@ -120,7 +114,10 @@ class WorkflowTreeTests {
             if (!run.input.equals("first")) {
                 return run.next();
             }
-            run.flow.any(List.of(run.flow.async(() -> child(run, "open", "")), run.flow.async(() -> child(run, "reused", "")), run.flow.timer(MINUTE)));
+            run.flow.any(List.of(
+                    run.flow.async(() -> child(run, "open", "")),
+                    run.flow.async(() -> child(run, "reused", "")),
+                    run.flow.timer(MINUTE)));
             return run.flow.continueAsNew("second");
         });
         beans.start("w", "first");
@@ -128,7 +125,10 @@ class WorkflowTreeTests {
         beans.signal("reused", "");
         replace("reused", "");
 
-        beans.send(end == WorkflowStatus.CANCELED ? beans.client().cancel("w") : beans.client().terminate("w"));
+        beans.send(
+                end == WorkflowStatus.CANCELED
+                        ? beans.client().cancel("w")
+                        : beans.client().terminate("w"));
         lab.pass(MINUTE);
 
         assertThat(beans.info("open").status()).isEqualTo(end);
@@ -142,14 +142,18 @@ class WorkflowTreeTests {
         beans.deploy(run -> switch (run.input) {
             case "" -> {
                 Task<String> payment = run.flow.async(() -> child(run, "", "middle"));
-                yield kind.equals("cancelled") ? run.flow.async(() -> run.shop.echo("invoice")).join() + payment.join() : payment.join();
+                yield kind.equals("cancelled")
+                        ? run.flow.async(() -> run.shop.echo("invoice")).join() + payment.join()
+                        : payment.join();
             }
             case "middle" -> child(run, "payment", "payment");
             case "payment" -> {
                 if (kind.equals("compensated")) {
                     run.flow.onFailure(() -> run.shop.echo("refund"));
                 }
-                yield child(run, "label", "charge") + run.shop.insist(kind.equals("cancelled") ? "invoice" : "wait") + run.shop.echo("invoice");
+                yield child(run, "label", "charge")
+                        + run.shop.insist(kind.equals("cancelled") ? "invoice" : "wait")
+                        + run.shop.echo("invoice");
             }
             default -> run.shop.echo(run.input);
         });

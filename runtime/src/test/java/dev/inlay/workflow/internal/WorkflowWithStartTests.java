@@ -12,7 +12,7 @@ import dev.inlay.workflow.WorkflowClient;
 import dev.inlay.workflow.internal.BeanLab.Script;
 import dev.inlay.workflow.internal.core.WithStart;
 import dev.inlay.workflow.internal.typed.BeanWorkflows;
-import dev.inlay.workflow.internal.typed.WorkflowOutbox;
+import dev.inlay.workflow.internal.typed.client.WorkflowOutbox;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;

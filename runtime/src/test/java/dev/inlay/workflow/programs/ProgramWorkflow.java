@@ -1,15 +1,15 @@
 package dev.inlay.workflow.programs;
 
-import java.util.Objects;
-import dev.inlay.workflow.Task;
 import dev.inlay.workflow.Activities;
 import dev.inlay.workflow.Activity;
 import dev.inlay.workflow.Run;
 import dev.inlay.workflow.Signal;
+import dev.inlay.workflow.Task;
 import dev.inlay.workflow.Workflow;
 import dev.inlay.workflow.WorkflowContext;
 import java.time.Duration;
 import java.util.List;
+import java.util.Objects;
 import java.util.Random;
 
 /** Runs the program of a seed. */
@@ -79,16 +79,30 @@ public class ProgramWorkflow extends Program {
 
     @Override
     String parallel(List<Statement> functions) {
-        List<Task<String>> tasks = functions.stream().map(code -> start(flow, code)).toList();
- List<String> results = flow.all(tasks);
- return System.identityHashCode(tasks.get(0).join()) == System.identityHashCode(results.get(0)) || flow.isReplaying() ? results.toString() : "a copy"; }
+        List<Task<String>> tasks =
+                functions.stream().map(code -> start(flow, code)).toList();
+        List<String> results = flow.all(tasks);
+        return System.identityHashCode(tasks.get(0).join()) == System.identityHashCode(results.get(0))
+                        || flow.isReplaying()
+                ? results.toString()
+                : "a copy";
+    }
 
- Task<String> start(WorkflowContext context, Statement code) { return context.async(() -> execute(code)); }
+    Task<String> start(WorkflowContext context, Statement code) {
+        return context.async(() -> execute(code));
+    }
 
- /** Each of its functions waits on a thread, because it uses the result of its last call. */
- @Workflow public static class WithoutTailCalls extends ProgramWorkflow {
+    /** Each of its functions waits on a thread, because it uses the result of its last call. */
+    @Workflow
+    public static class WithoutTailCalls extends ProgramWorkflow {
 
- WithoutTailCalls(WorkflowContext flow, Steps steps) { super(flow, steps); }
+        WithoutTailCalls(WorkflowContext flow, Steps steps) {
+            super(flow, steps);
+        }
 
- @Override Task<String> start(WorkflowContext context, Statement code) { return context.async(() -> Objects.requireNonNull(execute(code))); } }
+        @Override
+        Task<String> start(WorkflowContext context, Statement code) {
+            return context.async(() -> Objects.requireNonNull(execute(code)));
+        }
+    }
 }

@@ -7,7 +7,7 @@ import dev.inlay.InlayRuntime;
 import dev.inlay.internal.call.CrashCounter;
 import dev.inlay.internal.call.HintStore;
 import dev.inlay.workflow.internal.LazyWorkflows;
-import dev.inlay.workflow.internal.typed.SideStore;
+import dev.inlay.workflow.internal.typed.activity.SideStore;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;

@@ -19,7 +19,7 @@ import dev.inlay.state.StateValue;
 import dev.inlay.state.StoreGet;
 import dev.inlay.state.StoreSet;
 import dev.inlay.workflow.internal.LazyWorkflows;
-import dev.inlay.workflow.internal.typed.SideStore;
+import dev.inlay.workflow.internal.typed.activity.SideStore;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;

@@ -9,7 +9,7 @@ import dev.inlay.job.BlockingJobClient;
 import dev.inlay.job.JobClient;
 import dev.inlay.job.internal.trigger.TaskNames;
 import dev.inlay.spring.internal.workflow.ActivityTransactions;
-import dev.inlay.workflow.internal.typed.ExactlyOnce;
+import dev.inlay.workflow.internal.typed.activity.ExactlyOnce;
 import java.util.Objects;
 import java.util.concurrent.CancellationException;
 import java.util.concurrent.CompletableFuture;

@@ -1,6 +1,5 @@
 package dev.inlay.formats;
 
-import dev.inlay.workflow.internal.typed.ExecutorSettings;
 import static dev.inlay.formats.LoadedStore.LIMIT;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -18,10 +17,11 @@ import dev.inlay.workflow.Workflow;
 import dev.inlay.workflow.WorkflowContext;
 import dev.inlay.workflow.WorkflowFailure;
 import dev.inlay.workflow.internal.LazyWorkflows;
-import dev.inlay.workflow.internal.typed.ActivityBean;
 import dev.inlay.workflow.internal.typed.BeanWorkflows;
-import dev.inlay.workflow.internal.typed.Proxies;
-import dev.inlay.workflow.internal.typed.QueueSettings;
+import dev.inlay.workflow.internal.typed.ExecutorSettings;
+import dev.inlay.workflow.internal.typed.activity.ActivityBean;
+import dev.inlay.workflow.internal.typed.declaration.Proxies;
+import dev.inlay.workflow.internal.typed.declaration.QueueSettings;
 import java.lang.reflect.InvocationHandler;
 import java.lang.reflect.Proxy;
 import java.nio.file.Path;
@@ -94,7 +94,11 @@ class StoredWorkflowClassTests {
                         : null;
             }
         };
-        BeanWorkflows workflows = new BeanWorkflows(block, interfaces, task -> DetachedThreads.create(task, "workflow").start(), ExecutorSettings.UNSET);
+        BeanWorkflows workflows = new BeanWorkflows(
+                block,
+                interfaces,
+                task -> DetachedThreads.create(task, "workflow").start(),
+                ExecutorSettings.UNSET);
         block.engine()
                 .embed(workflows.worker(
                         List.of(Importer.class),

@@ -32,7 +32,7 @@ import dev.inlay.spring.outbox.TransactionTracker;
 import dev.inlay.time.TimeSource;
 import dev.inlay.workflow.internal.LazyWorkflows;
 import dev.inlay.workflow.internal.typed.BeanWorkflows;
-import dev.inlay.workflow.internal.typed.WorkflowOutbox;
+import dev.inlay.workflow.internal.typed.client.WorkflowOutbox;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.r2dbc.spi.ConnectionFactory;
 import java.util.List;

@@ -41,8 +41,8 @@ public final class VersionedDefaults implements ConfigurationPropertiesBindHandl
             new Change(2, "inlay.background.spring-advice", "true"),
             new Change(2, "inlay.background.strict", "true"),
             new Change(3, "inlay.contract.strict", "true"),
- new Change(3, "inlay.workflows.exclusive-handlers", "true"),
- new Change(3, "inlay.workflows.strict-runs", "true"));
+            new Change(3, "inlay.workflows.exclusive-handlers", "true"),
+            new Change(3, "inlay.workflows.strict-runs", "true"));
 
     /** Only this version may get more rows, and only until it is released. */
     private static final int LATEST = 3;

@@ -4,7 +4,7 @@ import dev.inlay.internal.call.AnnotationReader;
 import dev.inlay.internal.delivery.Backoff;
 import dev.inlay.job.internal.run.JobPolicy;
 import dev.inlay.spring.internal.call.SpringAnnotations;
-import dev.inlay.workflow.internal.typed.QueueSettings;
+import dev.inlay.workflow.internal.typed.declaration.QueueSettings;
 import java.lang.annotation.Annotation;
 import java.time.Duration;
 import java.util.Collections;

@@ -20,7 +20,7 @@ import dev.inlay.spring.internal.job.DurableScheduling;
 import dev.inlay.spring.method.InvalidMethodException;
 import dev.inlay.time.TimeSource;
 import dev.inlay.workflow.internal.LazyWorkflows;
-import dev.inlay.workflow.internal.typed.Values;
+import dev.inlay.workflow.internal.typed.declaration.Values;
 import io.micrometer.core.instrument.MeterRegistry;
 import java.lang.reflect.Modifier;
 import java.time.Duration;

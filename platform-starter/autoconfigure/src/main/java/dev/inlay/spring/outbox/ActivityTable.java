@@ -51,7 +51,7 @@ final class ActivityTable implements DatabaseService {
         this.expiry = new RowExpiry(database, schema, new RowExpiry.Rows(NAME, "changed_at", app), RETENTION, time);
     }
 
-    /** In the caller's transaction. See {@link dev.inlay.workflow.internal.typed.ExactlyOnce#run}. */
+    /** In the caller's transaction. See {@link dev.inlay.workflow.internal.typed.activity.ExactlyOnce#run}. */
     Mono<String> run(String key, int taskId, Mono<String> code) {
         return database.isInTransaction()
                 .filter(isIn -> isIn)
@@ -68,7 +68,7 @@ final class ActivityTable implements DatabaseService {
                                         "this attempt has already failed, before a crash or in another instance"))));
     }
 
-    /** In the caller's transaction. See {@link dev.inlay.workflow.internal.typed.ExactlyOnce#abandon}. */
+    /** In the caller's transaction. See {@link dev.inlay.workflow.internal.typed.activity.ExactlyOnce#abandon}. */
     Mono<String> abandon(String key, int taskId) {
         return claim(key, taskId).flatMap(isOwn -> isOwn ? Mono.empty() : result(key, taskId));
     }

@@ -1,7 +1,7 @@
 package dev.inlay.spring.outbox;
 
 import dev.inlay.pubsub.PublishRequest;
-import dev.inlay.workflow.internal.typed.WorkflowOutbox;
+import dev.inlay.workflow.internal.typed.client.WorkflowOutbox;
 import java.sql.Connection;
 import java.util.function.Supplier;
 import reactor.core.publisher.Mono;

@@ -7,7 +7,7 @@ import dev.inlay.spring.internal.sql.TableCreation;
 import dev.inlay.spring.internal.workflow.ActivityTransactions;
 import dev.inlay.spring.lifecycle.OutboxLifecycle;
 import dev.inlay.time.TimeSource;
-import dev.inlay.workflow.internal.typed.WorkflowOutbox;
+import dev.inlay.workflow.internal.typed.client.WorkflowOutbox;
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnBean;

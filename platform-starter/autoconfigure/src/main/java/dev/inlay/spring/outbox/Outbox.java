@@ -12,7 +12,7 @@ import dev.inlay.pubsub.PublishOptions;
 import dev.inlay.pubsub.PublishRequest;
 import dev.inlay.pubsub.RawPublishClient;
 import dev.inlay.time.TimeSource;
-import dev.inlay.workflow.internal.typed.WorkflowOutbox;
+import dev.inlay.workflow.internal.typed.client.WorkflowOutbox;
 import java.sql.Connection;
 import java.time.Duration;
 import java.time.Instant;

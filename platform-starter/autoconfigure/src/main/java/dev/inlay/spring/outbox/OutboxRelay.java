@@ -8,7 +8,7 @@ import dev.inlay.job.internal.JobChanges;
 import dev.inlay.pubsub.BrokerMessage;
 import dev.inlay.pubsub.PublishRequest;
 import dev.inlay.time.TimeSource;
-import dev.inlay.workflow.internal.typed.WorkflowOutbox;
+import dev.inlay.workflow.internal.typed.client.WorkflowOutbox;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;

@@ -1,7 +1,7 @@
 package dev.inlay.spring.outbox;
 
 import dev.inlay.time.BlockingCalls;
-import dev.inlay.workflow.internal.typed.ExactlyOnce;
+import dev.inlay.workflow.internal.typed.activity.ExactlyOnce;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.sql.Savepoint;

@@ -3,7 +3,7 @@ package dev.inlay.spring.outbox;
 import dev.inlay.spring.internal.workflow.ActivityTransactions;
 import dev.inlay.time.BlockingCalls;
 import dev.inlay.workflow.InvalidWorkflowException;
-import dev.inlay.workflow.internal.typed.ExactlyOnce;
+import dev.inlay.workflow.internal.typed.activity.ExactlyOnce;
 import java.lang.reflect.Method;
 import java.time.Duration;
 import java.util.HashMap;

@@ -2,7 +2,7 @@ package dev.inlay.spring.outbox;
 
 import dev.inlay.internal.concurrent.RolledBackException;
 import dev.inlay.time.TimeSource;
-import dev.inlay.workflow.internal.typed.WorkflowOutbox;
+import dev.inlay.workflow.internal.typed.client.WorkflowOutbox;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;

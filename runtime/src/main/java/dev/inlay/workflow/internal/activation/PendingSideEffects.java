@@ -89,7 +89,8 @@ final class PendingSideEffects {
 
     private static boolean isAnnouncement(SideEffect sideEffect) {
         return sideEffect.kind() == Kind.TELL_PARENT
-                || sideEffect.kind() == Kind.TERMINATE_CHILD || sideEffect.kind() == Kind.CANCEL_CHILD
+                || sideEffect.kind() == Kind.TERMINATE_CHILD
+                || sideEffect.kind() == Kind.CANCEL_CHILD
                 || sideEffect.kind() == Kind.LEAVE_QUEUE;
     }
 

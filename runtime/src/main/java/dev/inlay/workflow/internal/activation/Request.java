@@ -1,9 +1,9 @@
 package dev.inlay.workflow.internal.activation;
 
-import dev.inlay.protocol.internal.workflow.PurgingParent;
 import dev.inlay.protocol.internal.workflow.AttemptIds;
 import dev.inlay.protocol.internal.workflow.BackendWorkflowState;
 import dev.inlay.protocol.internal.workflow.HistoryEvent;
+import dev.inlay.protocol.internal.workflow.PurgingParent;
 import dev.inlay.protocol.internal.workflow.StopReason;
 import dev.inlay.workflow.internal.core.Arrival;
 import dev.inlay.workflow.internal.core.Instance;
@@ -40,7 +40,7 @@ public sealed interface Request {
      * @param isWithParent whether the parent is purged too, and so needs no result
      * @param parent whose child the workflow must be; the default instance for any workflow
      */
- record Purge(boolean force, boolean isWithParent, boolean isByRetention, PurgingParent parent) implements Request {}
+    record Purge(boolean force, boolean isWithParent, boolean isByRetention, PurgingParent parent) implements Request {}
 
     /** Is acknowledged if the workflow has the result of this task, and refused otherwise. */
     record Inquiry(HistoryEvent task, long generation) implements Request {}

@@ -1,6 +1,5 @@
 package dev.inlay.workflow.internal.activation;
 
-import dev.inlay.workflow.internal.core.Lineages;
 import dev.inlay.protocol.internal.workflow.BackendWorkflowState;
 import dev.inlay.protocol.internal.workflow.HistoryEvent;
 import dev.inlay.protocol.internal.workflow.StopReason;
@@ -8,6 +7,7 @@ import dev.inlay.workflow.internal.core.Admission;
 import dev.inlay.workflow.internal.core.Arrival;
 import dev.inlay.workflow.internal.core.Commit;
 import dev.inlay.workflow.internal.core.Instance;
+import dev.inlay.workflow.internal.core.Lineages;
 import dev.inlay.workflow.internal.core.Refusal;
 import dev.inlay.workflow.internal.core.Rerun;
 import dev.inlay.workflow.internal.core.Restart;
@@ -83,11 +83,14 @@ final class RequestRules {
             case ACCEPT -> accept(event);
             case DROP -> drop(admission.displacedBy(arrival));
             case HOLD -> mailbox.hold();
-            case RESTART -> restart(event); }; }
+            case RESTART -> restart(event);
+        };
+    }
 
- private State restart(HistoryEvent start) {
- RetryPlan resumption = RetryPlan.ofChild(instance, start.getExecutionStarted());
- return resumption == null ? beginRun(() -> Restart.of(instance, start, context.now)) : retry(resumption); }
+    private State restart(HistoryEvent start) {
+        RetryPlan resumption = RetryPlan.ofChild(instance, start.getExecutionStarted());
+        return resumption == null ? beginRun(() -> Restart.of(instance, start, context.now)) : retry(resumption);
+    }
 
     /** Reminders of an actor come one after the other, so timers that are due together would otherwise each have a step. */
     private State accept(HistoryEvent event) {
@@ -124,9 +127,10 @@ final class RequestRules {
             // The reply to an earlier attempt may have been lost.
             return mailbox.replyVerified(null);
         }
-        return retry(new RetryPlan(instance)); }
+        return retry(new RetryPlan(instance));
+    }
 
- private State retry(RetryPlan plan) {
+    private State retry(RetryPlan plan) {
         // With Dapr's names, the deletion of a timer would hit that of the retry.
         if (steps.isActive() || !sideEffects.isEmpty()) {
             return mailbox.hold();
@@ -151,13 +155,16 @@ final class RequestRules {
     }
 
     private State purge(Request.Purge purge, boolean flushes) {
-        Run run = instance.run(); if (run == null || !Lineages.isChildOf(run, purge.parent())) { throw Refusal.NOT_FOUND.exception(); } else if (purge.isByRetention() && steps.isInboxDue() && !instance.isBlocked()) {
+        Run run = instance.run();
+        if (run == null || !Lineages.isChildOf(run, purge.parent())) {
+            throw Refusal.NOT_FOUND.exception();
+        } else if (purge.isByRetention() && steps.isInboxDue() && !instance.isBlocked()) {
             // With Dapr's reminders, a short retention can be over before the commit of the last step.
             return mailbox.hold();
         } else if (!instance.hasEnded() && !purge.force()) {
             throw (instance.history().stall() == null ? Refusal.NOT_COMPLETED : Refusal.STALLED).exception();
         } else if (purge.isByRetention() && run.generation() > 1 && !isRetentionOver()) {
- // The reminder is that of an earlier run with this id, and may have replaced the one of this end.
+            // The reminder is that of an earlier run with this id, and may have replaced the one of this end.
             List<SideEffect> later = sideEffects.ofHistory().stream()
                     .filter(each -> each.kind() == SideEffect.Kind.SCHEDULE_PURGE)
                     .toList();

@@ -1,6 +1,5 @@
 package dev.inlay.workflow.internal.core;
 
-import dev.inlay.protocol.internal.workflow.Lineage;
 import com.google.protobuf.StringValue;
 import dev.inlay.protocol.internal.workflow.ChildWorkflowInstanceCreatedEvent;
 import dev.inlay.protocol.internal.workflow.CompleteWorkflowAction;
@@ -10,6 +9,7 @@ import dev.inlay.protocol.internal.workflow.CreateTimerAction;
 import dev.inlay.protocol.internal.workflow.ExecutionCompletedEvent;
 import dev.inlay.protocol.internal.workflow.ExecutionStartedEvent;
 import dev.inlay.protocol.internal.workflow.HistoryEvent;
+import dev.inlay.protocol.internal.workflow.Lineage;
 import dev.inlay.protocol.internal.workflow.ScheduleTaskAction;
 import dev.inlay.protocol.internal.workflow.StepNotes;
 import dev.inlay.protocol.internal.workflow.TaskRouter;
@@ -178,12 +178,18 @@ final class Actions {
      * same.
      */
     static HistoryEvent continuation(
-            CompleteWorkflowAction action, StepNotes notes, Run run, @Nullable Lineage lineage, String appId, Instant now) {
+            CompleteWorkflowAction action,
+            StepNotes notes,
+            Run run,
+            @Nullable Lineage lineage,
+            String appId,
+            Instant now) {
         ExecutionStartedEvent.Builder start = run.start().toBuilder()
                 .clearScheduledStartTimestamp()
                 .clearWorkflowSpanID()
                 .clearInput()
-                .clearInlayNotes().clearInlayResumes()
+                .clearInlayNotes()
+                .clearInlayResumes()
                 .putAllTags(notes.getTagsMap())
                 .setWorkflowInstance(derived(run.instanceId(), run, "next"));
         if (notes.getRepliesCount() > 0 || !notes.getTicket().isEmpty() || notes.getDeadlineMillis() > 0) {
@@ -194,7 +200,10 @@ final class Actions {
                     .setDeadlineMillis(notes.getDeadlineMillis())
                     .addAllPermits(notes.getPermitsList());
         }
-        if (lineage != null) { start.setInlayLineage(lineage); } if (notes.hasRunCall()) {
+        if (lineage != null) {
+            start.setInlayLineage(lineage);
+        }
+        if (notes.hasRunCall()) {
             start.getInlayNotesBuilder().setRunCall(notes.getRunCall());
         }
         if (action.hasResult()) {

@@ -140,7 +140,9 @@ public final class Admission {
     private static boolean mayReplace(ExecutionStartedEvent ended, ExecutionStartedEvent next) {
         ParentInstanceInfo before = ended.getParentInstance();
         ParentInstanceInfo parent = next.getParentInstance();
-        return !next.getInlayNeedsNewId() || Lineages.precedesRetry(ended, next) || (next.getInlayIsRetried()
+        return !next.getInlayNeedsNewId()
+                || Lineages.precedesRetry(ended, next)
+                || (next.getInlayIsRetried()
                         && before.getAppID().equals(parent.getAppID())
                         && before.getWorkflowInstance()
                                 .getInstanceId()
@@ -182,8 +184,10 @@ public final class Admission {
             return judgeResult(arrival, task, start.getExecutionStarted());
         }
         return switch (event.getEventTypeCase()) {
-            case EVENTRAISED, EXECUTIONSUSPENDED, EXECUTIONRESUMED -> isForOtherChild(arrival, start) ? Verdict.DROP : judgeRaised(event);
- case EXECUTIONTERMINATED -> isForOtherChild(arrival, start) ? Verdict.DROP : once(HistoryEvent.EventTypeCase.EXECUTIONTERMINATED);
+            case EVENTRAISED, EXECUTIONSUSPENDED, EXECUTIONRESUMED ->
+                isForOtherChild(arrival, start) ? Verdict.DROP : judgeRaised(event);
+            case EXECUTIONTERMINATED ->
+                isForOtherChild(arrival, start) ? Verdict.DROP : once(HistoryEvent.EventTypeCase.EXECUTIONTERMINATED);
             default ->
                 throw Refusal.INVALID.exception(
                         "a workflow cannot receive the event " + event.getEventTypeCase() + ": ", null);
@@ -191,26 +195,40 @@ public final class Admission {
     }
 
     /** The id that a parent wanted for its child may belong to another workflow. */
- private static boolean isForOtherChild(Arrival arrival, HistoryEvent start) {
- return !arrival.executionId().isEmpty() && !arrival.executionId().equals(Events.executionId(start.getExecutionStarted().getParentInstance().getWorkflowInstance())); }
+    private static boolean isForOtherChild(Arrival arrival, HistoryEvent start) {
+        return !arrival.executionId().isEmpty()
+                && !arrival.executionId()
+                        .equals(Events.executionId(
+                                start.getExecutionStarted().getParentInstance().getWorkflowInstance()));
+    }
 
-/** Dapr acknowledges an event that can have no effect. The caller of a method gets an error instead. */
+    /** Dapr acknowledges an event that can have no effect. The caller of a method gets an error instead. */
     private void checkCall(HistoryEvent event, ExecutionStartedEvent started) {
         MethodCall call = event.getEventRaised().getInlayCall();
         if (!isFor(call, started)) {
             throw Refusal.wrongName(started.getName(), call.getWorkflow());
         } else if (instance.hasEnded() && !instance.raised().contains(RaisedEvents.fingerprint(event))) {
-            throw Refusal.ENDED.exception(); } else if (isTooLate(event)) { throw Refusal.ENDED.exception(Refusal.ENDING, null); } }
+            throw Refusal.ENDED.exception();
+        } else if (isTooLate(event)) {
+            throw Refusal.ENDED.exception(Refusal.ENDING, null);
+        }
+    }
 
- /** The code has refused the signal, or could look at it only behind a cancellation, when its sender has gone. */
- private boolean isTooLate(HistoryEvent call) {
- History history = instance.history();
- boolean followsCancellation = history.holdsCancellation()
-   || (hasCancellation && (hasSuspension() || instance.isBlocked() || instance.scheduledStart(instance.inbox()) != null));
- if ((!followsCancellation && history.refusedSignal() == 0) || !Events.isSignal(call)) { return false; }
- long fingerprint = RaisedEvents.fingerprint(call);
- return (followsCancellation || fingerprint == history.refusedSignal()) && !instance.raised().contains(fingerprint);
- }
+    /** The code has refused the signal, or could look at it only behind a cancellation, when its sender has gone. */
+    private boolean isTooLate(HistoryEvent call) {
+        History history = instance.history();
+        boolean followsCancellation = history.holdsCancellation()
+                || (hasCancellation
+                        && (hasSuspension()
+                                || instance.isBlocked()
+                                || instance.scheduledStart(instance.inbox()) != null));
+        if ((!followsCancellation && history.refusedSignal() == 0) || !Events.isSignal(call)) {
+            return false;
+        }
+        long fingerprint = RaisedEvents.fingerprint(call);
+        return (followsCancellation || fingerprint == history.refusedSignal())
+                && !instance.raised().contains(fingerprint);
+    }
 
     /** Either side may have the class from before a rename, and so may this instance. */
     private static boolean isFor(MethodCall call, ExecutionStartedEvent started) {

@@ -1,12 +1,12 @@
 package dev.inlay.workflow.internal.core;
 
-import dev.inlay.protocol.internal.workflow.EventRaisedEvent;
-import dev.inlay.protocol.internal.workflow.MethodCall;
 import com.google.protobuf.CodedOutputStream;
 import com.google.protobuf.Timestamp;
 import dev.inlay.protocol.internal.workflow.ActivityResponse;
 import dev.inlay.protocol.internal.workflow.ChildWorkflowInstanceFailedEvent;
+import dev.inlay.protocol.internal.workflow.EventRaisedEvent;
 import dev.inlay.protocol.internal.workflow.HistoryEvent;
+import dev.inlay.protocol.internal.workflow.MethodCall;
 import dev.inlay.protocol.internal.workflow.OrchestrationStatus;
 import dev.inlay.protocol.internal.workflow.TaskCompletedEvent;
 import dev.inlay.protocol.internal.workflow.TaskFailedEvent;
@@ -33,12 +33,15 @@ public final class Events {
     public static final String DENIED = "WorkflowAccessPolicyDenied";
 
     /** Of the events and activities that Inlay itself uses. */
- public static final String RESERVED_PREFIX = "inlay.";
+    public static final String RESERVED_PREFIX = "inlay.";
 
-/** The name of the raised event that cancels a workflow class. */
+    /** The name of the raised event that cancels a workflow class. */
     public static final String CANCEL = "inlay.cancel";
 
- public static final EventRaisedEvent CANCELLATION = EventRaisedEvent.newBuilder().setName(CANCEL).setInlayCall(MethodCall.getDefaultInstance()).build();
+    public static final EventRaisedEvent CANCELLATION = EventRaisedEvent.newBuilder()
+            .setName(CANCEL)
+            .setInlayCall(MethodCall.getDefaultInstance())
+            .build();
 
     /** The name of the timer that limits a workflow class. */
     public static final String DEADLINE = "workflow timeout";
@@ -95,13 +98,17 @@ public final class Events {
     }
 
     /** For a raised event: whether it is neither an update nor one of Inlay's own. */
- public static boolean isSignal(HistoryEvent raised) {
- return raised.getEventRaised().getInlayCall().getUpdateId().isEmpty() && !raised.getEventRaised().getName().startsWith(RESERVED_PREFIX); }
+    public static boolean isSignal(HistoryEvent raised) {
+        return raised.getEventRaised().getInlayCall().getUpdateId().isEmpty()
+                && !raised.getEventRaised().getName().startsWith(RESERVED_PREFIX);
+    }
 
-/** By which a workflow recognizes a raised event that its sender repeats. */
- public static long fingerprint(HistoryEvent raised) { return RaisedEvents.fingerprint(raised); }
+    /** By which a workflow recognizes a raised event that its sender repeats. */
+    public static long fingerprint(HistoryEvent raised) {
+        return RaisedEvents.fingerprint(raised);
+    }
 
-/** The id of the task whose result the event is; null for other events. */
+    /** The id of the task whose result the event is; null for other events. */
     public static @Nullable Integer resolvedTask(HistoryEvent event) {
         return switch (event.getEventTypeCase()) {
             case TASKCOMPLETED -> event.getTaskCompleted().getTaskScheduledId();

@@ -47,8 +47,8 @@ public final class History {
     private @Nullable String version;
     private boolean isSuspended;
     private boolean isQueued;
- private boolean holdsCancellation;
- private long refusedSignal;
+    private boolean holdsCancellation;
+    private long refusedSignal;
     private int nextId;
     private int stallsInARow;
     private long bytes;
@@ -86,7 +86,10 @@ public final class History {
             case EXECUTIONCOMPLETED -> end = end == null ? event : end;
             case EXECUTIONTERMINATED -> termination = termination == null ? event : termination;
             case EXECUTIONSUSPENDED -> isSuspended = true;
-            case EXECUTIONRESUMED -> { isSuspended = false; holdsCancellation = false; }
+            case EXECUTIONRESUMED -> {
+                isSuspended = false;
+                holdsCancellation = false;
+            }
             case WORKFLOWSTARTED -> {
                 addVersion(event.getWorkflowStarted().getVersion());
                 return addNotes(event.getWorkflowStarted().getInlayNotes());
@@ -99,7 +102,8 @@ public final class History {
                 }
             }
             case TIMERCREATED -> addTimeout(event);
-            case EVENTRAISED -> { holdsCancellation |= isSuspended && Events.isCancellation(event);
+            case EVENTRAISED -> {
+                holdsCancellation |= isSuspended && Events.isCancellation(event);
                 return endTimeout(event.getEventRaised().getName());
             }
             default -> {}
@@ -152,7 +156,8 @@ public final class History {
     }
 
     private List<HistoryEvent> addNotes(StepNotes notes) {
-        refusedSignal = notes.getRefusedSignal(); stops.putAll(notes.getStoppedTasksMap());
+        refusedSignal = notes.getRefusedSignal();
+        stops.putAll(notes.getStoppedTasksMap());
         tags.putAll(notes.getTagsMap());
         isQueued = notes.getIsQueued() || (isQueued && !notes.getIsAdmitted());
         if (notes.getCancelledTimersCount() == 0) {
@@ -255,12 +260,16 @@ public final class History {
     }
 
     /** Whether a cancellation waits for the end of a suspension. */
- boolean holdsCancellation() { return holdsCancellation; }
+    boolean holdsCancellation() {
+        return holdsCancellation;
+    }
 
- /** The fingerprint of the signal that the last step has refused; 0 if there is none. */
- long refusedSignal() { return refusedSignal; }
+    /** The fingerprint of the signal that the last step has refused; 0 if there is none. */
+    long refusedSignal() {
+        return refusedSignal;
+    }
 
-int stallsInARow() {
+    int stallsInARow() {
         return stallsInARow;
     }
 

@@ -29,7 +29,9 @@ public final class Lineages {
     public record Child(String appId, String id) {
 
         static Child of(HistoryEvent task) {
-            return new Child(task.getRouter().getTargetAppID(), task.getChildWorkflowInstanceCreated().getInstanceId());
+            return new Child(
+                    task.getRouter().getTargetAppID(),
+                    task.getChildWorkflowInstanceCreated().getInstanceId());
         }
     }
 
@@ -68,7 +70,9 @@ public final class Lineages {
             }
         }
         generated.values().forEach(entry -> addGeneration(all, entry, run.generation()));
-        return limited(run.start().getInlayLineage().toBuilder().setRoot(rootOf(run)), all.stream().distinct().toList());
+        return limited(
+                run.start().getInlayLineage().toBuilder().setRoot(rootOf(run)),
+                all.stream().distinct().toList());
     }
 
     private static void addGeneration(List<FormerChildren> all, FormerChildren.Builder entry, long generation) {
@@ -82,7 +86,9 @@ public final class Lineages {
                 return;
             }
         }
-        all.add(entry.setFirstGeneration(generation).setLastGeneration(generation).build());
+        all.add(entry.setFirstGeneration(generation)
+                .setLastGeneration(generation)
+                .build());
     }
 
     private static Lineage.Builder limited(Lineage.Builder lineage, List<FormerChildren> all) {
@@ -92,7 +98,8 @@ public final class Lineages {
             FormerChildren oldest = all.get(first);
             bytes -= oldest.getSerializedSize();
             long generations = oldest.getLastGeneration() - oldest.getFirstGeneration() + 1;
-            lineage.setForgottenChildren(lineage.getForgottenChildren() + Math.max(1, generations * oldest.getTaskIdsCount()));
+            lineage.setForgottenChildren(
+                    lineage.getForgottenChildren() + Math.max(1, generations * oldest.getTaskIdsCount()));
         }
         return lineage.clearFormerChildren().addAllFormerChildren(all.subList(first, all.size()));
     }
@@ -124,7 +131,8 @@ public final class Lineages {
             return start;
         }
         HistoryEvent.Builder heir = start.toBuilder();
-        heir.getExecutionStartedBuilder().setInlayLineage(after(run, ended.history().events()).setRetries(given.getRetries()));
+        heir.getExecutionStartedBuilder()
+                .setInlayLineage(after(run, ended.history().events()).setRetries(given.getRetries()));
         return heir.build();
     }
 
@@ -150,12 +158,17 @@ public final class Lineages {
                         ? LongStream.rangeClosed(entry.getFirstGeneration(), entry.getLastGeneration())
                                 .boxed()
                                 .flatMap(generation -> entry.getTaskIdsList().stream()
-                                        .map(task -> new Child(entry.getAppId(), ChildIds.of(run.instanceId(), generation, task))))
+                                        .map(task -> new Child(
+                                                entry.getAppId(), ChildIds.of(run.instanceId(), generation, task))))
                         : Stream.of(new Child(entry.getAppId(), entry.getChosenId())));
     }
 
     public static PurgingParent asParent(Run run, String appId) {
-        return PurgingParent.newBuilder().setAppId(appId).setInstanceId(run.instanceId()).setRoot(rootOf(run)).build();
+        return PurgingParent.newBuilder()
+                .setAppId(appId)
+                .setInstanceId(run.instanceId())
+                .setRoot(rootOf(run))
+                .build();
     }
 
     /** True for any workflow if the parent is the default instance. */

@@ -353,9 +353,12 @@ public final class QueueChange {
     private static boolean awaits(Instance workflow, String admission) {
         List<HistoryEvent> events = workflow.history().events();
         // One that was suspended has returned its earlier permits.
- int entry = events.size();
- while (entry > 0 && !events.get(entry - 1).getTaskScheduled().getName().equals(ReservedSteps.LEAVE_QUEUE)) { entry--; }
- return (events.isEmpty() || workflow.history().isQueued()) && Stream.concat(events.stream().skip(entry), workflow.inbox().stream())
+        int entry = events.size();
+        while (entry > 0 && !events.get(entry - 1).getTaskScheduled().getName().equals(ReservedSteps.LEAVE_QUEUE)) {
+            entry--;
+        }
+        return (events.isEmpty() || workflow.history().isQueued())
+                && Stream.concat(events.stream().skip(entry), workflow.inbox().stream())
                         .noneMatch(event ->
                                 event.getEventRaised().getInput().getValue().equals(admission));
     }

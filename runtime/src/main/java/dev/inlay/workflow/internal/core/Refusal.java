@@ -21,9 +21,9 @@ public enum Refusal {
     RETRY("the workflow is not ready, try again");
 
     /** Begins the message of {@link #ENDED} for a workflow that has not ended yet. */
- public static final String ENDING = "it is being cancelled or is about to end, so for this signal ";
+    public static final String ENDING = "it is being cancelled or is about to end, so for this signal ";
 
-private final String ending;
+    private final String ending;
 
     Refusal(String ending) {
         this.ending = ending;

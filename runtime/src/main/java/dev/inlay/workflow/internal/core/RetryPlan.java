@@ -1,9 +1,9 @@
 package dev.inlay.workflow.internal.core;
 
-import dev.inlay.protocol.internal.workflow.ParentInstanceInfo;
 import dev.inlay.protocol.internal.workflow.ExecutionStartedEvent;
 import dev.inlay.protocol.internal.workflow.HistoryEvent;
 import dev.inlay.protocol.internal.workflow.OrchestrationStatus;
+import dev.inlay.protocol.internal.workflow.ParentInstanceInfo;
 import dev.inlay.protocol.internal.workflow.StepNotes;
 import dev.inlay.protocol.internal.workflow.UpdateReply;
 import dev.inlay.protocol.internal.workflow.WorkflowInstance;
@@ -45,13 +45,19 @@ public final class RetryPlan {
     private final List<HistoryEvent> discarded;
     private final WorkflowInstance next;
 
- /** By which its retried parent resumes a child; null for a workflow without a parent. */
- private final @Nullable ExecutionStartedEvent resumption;
+    /** By which its retried parent resumes a child; null for a workflow without a parent. */
+    private final @Nullable ExecutionStartedEvent resumption;
 
     /** @throws WorkflowException unless a retry {@link #isPossible} */
-    public RetryPlan(Instance failed) { this(failed, null); }
+    public RetryPlan(Instance failed) {
+        this(failed, null);
+    }
 
- private RetryPlan(Instance failed, @Nullable ExecutionStartedEvent resumption) { Run last = failed.run(); if (last == null) { throw Refusal.NOT_FOUND.exception(); } else if (resumption == null && !isPossible(failed)) {
+    private RetryPlan(Instance failed, @Nullable ExecutionStartedEvent resumption) {
+        Run last = failed.run();
+        if (last == null) {
+            throw Refusal.NOT_FOUND.exception();
+        } else if (resumption == null && !isPossible(failed)) {
             throw Refusal.INVALID.exception(
                     last.start().hasParentInstance()
                             ? "a child workflow cannot be retried on its own (cure: retry its parent): "
@@ -63,24 +69,35 @@ public final class RetryPlan {
         List<HistoryEvent> events = history.events();
         // The queue has forgotten a workflow that has ended while it waited.
         // And nobody would wait for the permits of a child.
- int cut = history.isQueued() || (resumption != null && hasEnteredQueue(last, events)) ? 0 : stepOfFailure(history); this.resumption = resumption;
+        int cut = history.isQueued() || (resumption != null && hasEnteredQueue(last, events))
+                ? 0
+                : stepOfFailure(history);
+        this.resumption = resumption;
         this.failed = failed;
         this.run = last;
         this.kept = events.subList(0, cut);
         this.discarded = events.subList(cut, events.size());
-        this.next = resumption == null ? Actions.derived(failed.id(), last, "retry") : resumption.getWorkflowInstance(); }
+        this.next = resumption == null ? Actions.derived(failed.id(), last, "retry") : resumption.getWorkflowInstance();
+    }
 
- /** For the start of a child. Null unless that resumes this workflow, which the same task of its parent has started before. */
- public static @Nullable RetryPlan ofChild(Instance ended, ExecutionStartedEvent start) {
- Run run = ended.run();
- ParentInstanceInfo parent = start.getParentInstance();
- boolean resumes = start.getInlayResumes() && run != null
-   && ended.history().status() == OrchestrationStatus.ORCHESTRATION_STATUS_FAILED
-   && run.start().getParentInstance().getTaskScheduledId() == parent.getTaskScheduledId()
-   && run.start().getParentInstance().getWorkflowInstance().getInstanceId().equals(parent.getWorkflowInstance().getInstanceId())
-   && Events.agree(run.start().getInlayLineage().getRoot(), start.getInlayLineage().getRoot());
- return resumes ? new RetryPlan(ended, start) : null;
- }
+    /** For the start of a child. Null unless that resumes this workflow, which the same task of its parent has started before. */
+    public static @Nullable RetryPlan ofChild(Instance ended, ExecutionStartedEvent start) {
+        Run run = ended.run();
+        ParentInstanceInfo parent = start.getParentInstance();
+        boolean resumes = start.getInlayResumes()
+                && run != null
+                && ended.history().status() == OrchestrationStatus.ORCHESTRATION_STATUS_FAILED
+                && run.start().getParentInstance().getTaskScheduledId() == parent.getTaskScheduledId()
+                && run.start()
+                        .getParentInstance()
+                        .getWorkflowInstance()
+                        .getInstanceId()
+                        .equals(parent.getWorkflowInstance().getInstanceId())
+                && Events.agree(
+                        run.start().getInlayLineage().getRoot(),
+                        start.getInlayLineage().getRoot());
+        return resumes ? new RetryPlan(ended, start) : null;
+    }
 
     /** The parent of a child has acted on its failure. */
     public static boolean isPossible(Instance instance) {
@@ -156,19 +173,29 @@ public final class RetryPlan {
     /** The starts of the children that have run and failed, as the retry would send them. None if it starts over. */
     public List<SideEffect> startsOfChildren(Instant now) {
         return SideEffectPlanner.all(new Instance(failed.id(), commit(now))).stream()
-                .filter(start -> start.kind() == SideEffect.Kind.START_CHILD && !failed.history().isRefusedChild(start.event().getEventId()))
+                .filter(start -> start.kind() == SideEffect.Kind.START_CHILD
+                        && !failed.history().isRefusedChild(start.event().getEventId()))
                 .toList();
     }
 
     /** The id that a child among {@link #startsOfChildren} has had in the failed run. */
     public String formerIdOf(SideEffect start) {
-        return Objects.requireNonNull(failed.history().task(start.event().getEventId())).getChildWorkflowInstanceCreated().getInstanceId();
+        return Objects.requireNonNull(failed.history().task(start.event().getEventId()))
+                .getChildWorkflowInstanceCreated()
+                .getInstanceId();
     }
 
     /** Whether a workflow that begins anew in the place of this one would repeat steps. */
     public static boolean hasSteps(Instance ended) {
-        return ended.generation() > 1 || ended.history().events().stream().anyMatch(event -> event.hasChildWorkflowInstanceCreated()
-                || (event.hasTaskCompleted() && isWork(Objects.requireNonNullElse(ended.history().task(event.getTaskCompleted().getTaskScheduledId()), event))));
+        return ended.generation() > 1
+                || ended.history().events().stream()
+                        .anyMatch(event -> event.hasChildWorkflowInstanceCreated()
+                                || (event.hasTaskCompleted()
+                                        && isWork(Objects.requireNonNullElse(
+                                                ended.history()
+                                                        .task(event.getTaskCompleted()
+                                                                .getTaskScheduledId()),
+                                                event))));
     }
 
     public Commit commit(Instant now) {
@@ -211,7 +238,8 @@ public final class RetryPlan {
     private HistoryEvent freshStart(Instant now) {
         HistoryEvent.Builder event =
                 Objects.requireNonNull(failed.start()).toBuilder().setTimestamp(Events.timestamp(now));
-        retried(event.getExecutionStartedBuilder()).setWorkflowInstance(next)
+        retried(event.getExecutionStartedBuilder())
+                .setWorkflowInstance(next)
                 .clearScheduledStartTimestamp()
                 .setInlayNotes(StepNotes.newBuilder()
                         .setTimeoutMillis(run.start().getInlayNotes().getTimeoutMillis())
@@ -223,13 +251,19 @@ public final class RetryPlan {
     }
 
     private ExecutionStartedEvent.Builder retried(ExecutionStartedEvent.Builder start) {
- if (Lineages.isKept(run)) {
- int retries = resumption == null ? run.start().getInlayLineage().getRetries() + 1 : resumption.getInlayLineage().getRetries();
- start.setInlayLineage(Lineages.after(run, failed.history().events()).setRetries(retries)); }
- if (resumption != null) { start.setParentInstance(resumption.getParentInstance()); }
- return start.setInlayIsRetried(true); }
+        if (Lineages.isKept(run)) {
+            int retries = resumption == null
+                    ? run.start().getInlayLineage().getRetries() + 1
+                    : resumption.getInlayLineage().getRetries();
+            start.setInlayLineage(Lineages.after(run, failed.history().events()).setRetries(retries));
+        }
+        if (resumption != null) {
+            start.setParentInstance(resumption.getParentInstance());
+        }
+        return start.setInlayIsRetried(true);
+    }
 
-private List<HistoryEvent> resumedHistory(History before, Instant now) {
+    private List<HistoryEvent> resumedHistory(History before, Instant now) {
         Set<Integer> repeated = new HashSet<>();
         Map<String, String> newCallIds = new HashMap<>();
         Map<Integer, Integer> newTaskIds = new HashMap<>();
@@ -255,8 +289,7 @@ private List<HistoryEvent> resumedHistory(History before, Instant now) {
         for (HistoryEvent event : kept) {
             HistoryEvent.Builder copy = event.toBuilder();
             if (event.hasExecutionStarted()) {
-                ExecutionStartedEvent.Builder start =
-                        retried(copy.getExecutionStartedBuilder());
+                ExecutionStartedEvent.Builder start = retried(copy.getExecutionStartedBuilder());
                 start.getWorkflowInstanceBuilder().setExecutionId(next.getExecutionId());
                 start.getInlayNotesBuilder().setFirstExecutionId(run.firstExecutionId());
                 if (hasEnteredQueue(run, kept)) {
@@ -283,7 +316,9 @@ private List<HistoryEvent> resumedHistory(History before, Instant now) {
         return events;
     }
 
-    private static boolean hasEnteredQueue(Run run, List<HistoryEvent> events) { return !run.start().getInlayNotes().getTicket().isEmpty() || events.stream()
+    private static boolean hasEnteredQueue(Run run, List<HistoryEvent> events) {
+        return !run.start().getInlayNotes().getTicket().isEmpty()
+                || events.stream()
                         .anyMatch(event ->
                                 event.getWorkflowStarted().getInlayNotes().getIsAdmitted());
     }
@@ -296,8 +331,11 @@ private List<HistoryEvent> resumedHistory(History before, Instant now) {
 
     private void beginAgain(HistoryEvent.Builder task, Instant now) {
         if (task.hasTimerCreated()) {
-            Events.restartTimer(task, now); } else if (task.getChildWorkflowInstanceCreated().hasInlayRunCall() && task.getRouter().getTargetAppID().isEmpty()) {
- task.getChildWorkflowInstanceCreatedBuilder().setInlayResumes(true); } else if (task.getChildWorkflowInstanceCreated()
+            Events.restartTimer(task, now);
+        } else if (task.getChildWorkflowInstanceCreated().hasInlayRunCall()
+                && task.getRouter().getTargetAppID().isEmpty()) {
+            task.getChildWorkflowInstanceCreatedBuilder().setInlayResumes(true);
+        } else if (task.getChildWorkflowInstanceCreated()
                 .getInstanceId()
                 .equals(ChildIds.of(failed.id(), failed.generation(), task.getEventId()))) {
             task.getChildWorkflowInstanceCreatedBuilder()

@@ -28,8 +28,8 @@ public record SideEffect(Kind kind, Run run, HistoryEvent event) {
         CREATE_START_TIMER,
         DELETE_TIMER,
         TERMINATE_CHILD,
- /** For a child of an earlier run. The code cancels those of its own. */
- CANCEL_CHILD,
+        /** For a child of an earlier run. The code cancels those of its own. */
+        CANCEL_CHILD,
         /** Its event is the end, as that of the next two. */
         TELL_PARENT,
         SCHEDULE_PURGE,
@@ -76,7 +76,8 @@ public record SideEffect(Kind kind, Run run, HistoryEvent event) {
                 .setInlayContext(run.start().getInlayContext())
                 .setInlayIsRetried(run.start().getInlayIsRetried())
                 .setInlaySkipsQueue(child.getInlaySkipsQueue())
-                .setInlayNeedsNewId(child.getInlayNeedsNewId()).setInlayResumes(child.getInlayResumes())
+                .setInlayNeedsNewId(child.getInlayNeedsNewId())
+                .setInlayResumes(child.getInlayResumes())
                 .setWorkflowInstance(Actions.derived(child.getInstanceId(), run, Integer.toString(event.getEventId())))
                 .setParentInstance(ParentInstanceInfo.newBuilder()
                         .setTaskScheduledId(event.getEventId())
@@ -84,7 +85,10 @@ public record SideEffect(Kind kind, Run run, HistoryEvent event) {
                         .setWorkflowInstance(run.instance())
                         .setAppID(event.getRouter().getSourceAppID())
                         .setAppNamespace(namespace));
-        if (Lineages.isKept(run)) { start.setInlayLineage(Lineages.ofChild(run)); } if (child.hasInput()) {
+        if (Lineages.isKept(run)) {
+            start.setInlayLineage(Lineages.ofChild(run));
+        }
+        if (child.hasInput()) {
             start.setInput(child.getInput());
         }
         if (child.hasInlayRunCall()) {

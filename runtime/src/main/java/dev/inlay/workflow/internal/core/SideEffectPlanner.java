@@ -1,9 +1,9 @@
 package dev.inlay.workflow.internal.core;
 
-import dev.inlay.protocol.internal.workflow.OpenChild;
-import dev.inlay.protocol.internal.workflow.ExecutionStartedEvent;
 import com.google.protobuf.StringValue;
+import dev.inlay.protocol.internal.workflow.ExecutionStartedEvent;
 import dev.inlay.protocol.internal.workflow.HistoryEvent;
+import dev.inlay.protocol.internal.workflow.OpenChild;
 import dev.inlay.protocol.internal.workflow.OrchestrationStatus;
 import dev.inlay.workflow.internal.core.SideEffect.Kind;
 import java.util.ArrayList;
@@ -136,10 +136,15 @@ public final class SideEffectPlanner {
                 pending.add(new SideEffect(Kind.TERMINATE_CHILD, run, task));
             }
         });
-        if (isRecursive || end.getExecutionCompleted().getWorkflowStatus() == OrchestrationStatus.ORCHESTRATION_STATUS_CANCELED) {
- for (OpenChild child : run.start().getInlayLineage().getOpenChildrenList()) {
- pending.add(stop(isRecursive ? Kind.TERMINATE_CHILD : Kind.CANCEL_CHILD, child, run, end)); } }
- if (run.start().hasParentInstance()) { pending.add(new SideEffect(Kind.TELL_PARENT, run, end));
+        if (isRecursive
+                || end.getExecutionCompleted().getWorkflowStatus()
+                        == OrchestrationStatus.ORCHESTRATION_STATUS_CANCELED) {
+            for (OpenChild child : run.start().getInlayLineage().getOpenChildrenList()) {
+                pending.add(stop(isRecursive ? Kind.TERMINATE_CHILD : Kind.CANCEL_CHILD, child, run, end));
+            }
+        }
+        if (run.start().hasParentInstance()) {
+            pending.add(new SideEffect(Kind.TELL_PARENT, run, end));
         }
         if (end.getExecutionCompleted().getWorkflowStatus() == OrchestrationStatus.ORCHESTRATION_STATUS_TERMINATED) {
             pending.add(new SideEffect(Kind.LEAVE_QUEUE, run, end));
@@ -147,13 +152,16 @@ public final class SideEffectPlanner {
         pending.add(new SideEffect(Kind.SCHEDULE_PURGE, run, end));
     }
 
-/** In the name of the earlier run, by which the child recognizes its parent. */
- private static SideEffect stop(Kind kind, OpenChild child, Run last, HistoryEvent end) {
- ExecutionStartedEvent.Builder earlier = ExecutionStartedEvent.newBuilder();
- earlier.getWorkflowInstanceBuilder().setExecutionId(StringValue.of(child.getParentExecutionId()));
- HistoryEvent.Builder task = HistoryEvent.newBuilder().setEventId(child.getTaskId()).setTimestamp(end.getTimestamp());
- task.getChildWorkflowInstanceCreatedBuilder().setInstanceId(child.getInstanceId());
- if (!child.getAppId().isEmpty()) { task.getRouterBuilder().setTargetAppID(child.getAppId()); }
- return new SideEffect(kind, new Run(last.instanceId(), 0, earlier.build()), task.build());
- }
+    /** In the name of the earlier run, by which the child recognizes its parent. */
+    private static SideEffect stop(Kind kind, OpenChild child, Run last, HistoryEvent end) {
+        ExecutionStartedEvent.Builder earlier = ExecutionStartedEvent.newBuilder();
+        earlier.getWorkflowInstanceBuilder().setExecutionId(StringValue.of(child.getParentExecutionId()));
+        HistoryEvent.Builder task =
+                HistoryEvent.newBuilder().setEventId(child.getTaskId()).setTimestamp(end.getTimestamp());
+        task.getChildWorkflowInstanceCreatedBuilder().setInstanceId(child.getInstanceId());
+        if (!child.getAppId().isEmpty()) {
+            task.getRouterBuilder().setTargetAppID(child.getAppId());
+        }
+        return new SideEffect(kind, new Run(last.instanceId(), 0, earlier.build()), task.build());
+    }
 }

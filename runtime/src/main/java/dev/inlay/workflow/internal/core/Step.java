@@ -370,7 +370,13 @@ public final class Step {
     }
 
     private void continueAsNew(WorkflowTask ended, CompleteWorkflowAction action, StepNotes notes, Instant now) {
-        HistoryEvent start = Actions.continuation(action, notes, ended.run(), Lineages.isKept(ended.run()) ? Lineages.afterContinuation(ended, past) : null, rules.appId(), now);
+        HistoryEvent start = Actions.continuation(
+                action,
+                notes,
+                ended.run(),
+                Lineages.isKept(ended.run()) ? Lineages.afterContinuation(ended, past) : null,
+                rules.appId(),
+                now);
         List<HistoryEvent> events = new ArrayList<>(List.of(start));
         events.addAll(Carryover.inOrderOfArrival(action.getCarryoverEventsList(), ended));
         generation = instance.generation() + 1;

@@ -7,6 +7,9 @@ import dev.inlay.workflow.internal.Activity;
 import dev.inlay.workflow.internal.EmbeddedWorker;
 import dev.inlay.workflow.internal.LazyWorkflows;
 import dev.inlay.workflow.internal.core.WorkflowTask;
+import dev.inlay.workflow.internal.typed.activity.ActivityRunner;
+import dev.inlay.workflow.internal.typed.declaration.Catalog;
+import dev.inlay.workflow.internal.typed.executor.Executions;
 import reactor.core.publisher.Mono;
 
 /** The worker for the workflow classes and activity beans of an application. */

@@ -8,6 +8,27 @@ import dev.inlay.workflow.WorkflowClient;
 import dev.inlay.workflow.internal.EmbeddedWorker;
 import dev.inlay.workflow.internal.LazyWorkflows;
 import dev.inlay.workflow.internal.core.StuckException;
+import dev.inlay.workflow.internal.typed.activity.ActivityBean;
+import dev.inlay.workflow.internal.typed.activity.ActivityRunner;
+import dev.inlay.workflow.internal.typed.activity.StopPolicy;
+import dev.inlay.workflow.internal.typed.activity.StoredRepetitions;
+import dev.inlay.workflow.internal.typed.client.ChildCancellation;
+import dev.inlay.workflow.internal.typed.client.DefaultWorkflowClient;
+import dev.inlay.workflow.internal.typed.client.Deliveries;
+import dev.inlay.workflow.internal.typed.client.MessageActivities;
+import dev.inlay.workflow.internal.typed.client.QueueActivities;
+import dev.inlay.workflow.internal.typed.client.Recorder;
+import dev.inlay.workflow.internal.typed.client.SignalCheck;
+import dev.inlay.workflow.internal.typed.client.WorkflowOutbox;
+import dev.inlay.workflow.internal.typed.declaration.Catalog;
+import dev.inlay.workflow.internal.typed.declaration.Proxies;
+import dev.inlay.workflow.internal.typed.declaration.QueueSettings;
+import dev.inlay.workflow.internal.typed.declaration.Values;
+import dev.inlay.workflow.internal.typed.declaration.WorkflowClass;
+import dev.inlay.workflow.internal.typed.declaration.WorkflowContracts;
+import dev.inlay.workflow.internal.typed.executor.Executions;
+import dev.inlay.workflow.internal.typed.executor.Replay;
+import dev.inlay.workflow.internal.typed.history.ExportedHistory;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -26,7 +47,8 @@ public final class BeanWorkflows {
     private final Recorder recorder;
 
     /** @param threads starts a thread for each task, or has an idle one */
-    public BeanWorkflows(LazyWorkflows block, Proxies proxies, Executor threads, ExecutorSettings settings) { this(block, proxies, threads, false, settings, ReplayMode.ON_CACHE_MISS, AnnotationReader.PLAIN);
+    public BeanWorkflows(LazyWorkflows block, Proxies proxies, Executor threads, ExecutorSettings settings) {
+        this(block, proxies, threads, false, settings, ReplayMode.ON_CACHE_MISS, AnnotationReader.PLAIN);
     }
 
     /** @param isStrict the value of {@code inlay.workflows.strict} */
@@ -34,13 +56,15 @@ public final class BeanWorkflows {
             LazyWorkflows block,
             Proxies proxies,
             Executor threads,
-            boolean isStrict, ExecutorSettings settings, ReplayMode replays,
+            boolean isStrict,
+            ExecutorSettings settings,
+            ReplayMode replays,
             AnnotationReader annotations) {
         BlockContext context = block.context();
         this.block = block;
         Values codec = new Values(context.json(), context.app().appId(), isStrict);
-        this.catalog =
-                new Catalog(proxies, codec, threads, annotations, new WorkflowContracts(block.contracts(), codec), settings);
+        this.catalog = new Catalog(
+                proxies, codec, threads, annotations, new WorkflowContracts(block.contracts(), codec), settings);
         this.executions =
                 new Executions(catalog, replays == ReplayMode.ON_CACHE_MISS, context.maxBodySize(), context.time());
         this.recorder = new Recorder(catalog, context.maxBodySize() / 2);

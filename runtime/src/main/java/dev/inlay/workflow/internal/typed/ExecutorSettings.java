@@ -8,15 +8,16 @@ import org.jspecify.annotations.Nullable;
  * @param exclusiveHandlers {@code inlay.workflows.exclusive-handlers}
  * @param strictRuns {@code inlay.workflows.strict-runs}
  */
-public record ExecutorSettings(@Nullable Boolean exclusiveHandlers, @Nullable Boolean strictRuns) {
+public record ExecutorSettings(
+        @Nullable Boolean exclusiveHandlers, @Nullable Boolean strictRuns) {
 
     public static final ExecutorSettings UNSET = new ExecutorSettings(null, null);
 
-    boolean excludesHandlers() {
+    public boolean excludesHandlers() {
         return Boolean.TRUE.equals(exclusiveHandlers);
     }
 
-    boolean isStrict() {
+    public boolean isStrict() {
         return Boolean.TRUE.equals(strictRuns);
     }
 }

@@ -5,6 +5,8 @@ import dev.inlay.codec.internal.Supertypes;
 import dev.inlay.protocol.internal.workflow.TaskFailureDetails;
 import dev.inlay.time.internal.FatalErrorException;
 import dev.inlay.workflow.WorkflowFailure;
+import dev.inlay.workflow.internal.typed.executor.Flow;
+import dev.inlay.workflow.internal.typed.history.FailureAnswers;
 import java.lang.reflect.InvocationTargetException;
 import java.util.ArrayList;
 import java.util.List;
@@ -32,17 +34,17 @@ public final class Failures {
     }
 
     /** @param neighbour a class of the application */
-    static boolean exists(String name, Class<?> neighbour) {
+    public static boolean exists(String name, Class<?> neighbour) {
         return isOfType(name, Object.class, neighbour);
     }
 
     /** Whether the class with this name is the other one, or a subclass today. */
-    static boolean isOfType(String name, Class<?> type) {
+    public static boolean isOfType(String name, Class<?> type) {
         return isOfType(name, type, type);
     }
 
     /** @param neighbour a class whose loader may know the name */
-    static boolean isOfType(String name, Class<?> type, Class<?> neighbour) {
+    public static boolean isOfType(String name, Class<?> type, Class<?> neighbour) {
         return name.equals(type.getName()) || loadersOf(neighbour).anyMatch(loader -> isSubclass(name, type, loader));
     }
 
@@ -64,7 +66,7 @@ public final class Failures {
     }
 
     /** Returns the exception of a method, and throws its error. */
-    static Exception thrownBy(InvocationTargetException call) {
+    public static Exception thrownBy(InvocationTargetException call) {
         if (call.getCause() instanceof Error error) {
             throw error;
         }
@@ -72,7 +74,7 @@ public final class Failures {
     }
 
     /** Without what futures and Reactor have put around it. */
-    static Throwable unwrap(Throwable failure) {
+    public static Throwable unwrap(Throwable failure) {
         Throwable plain = Exceptions.unwrap(failure);
         Throwable cause = plain.getCause();
         return cause != null && (plain instanceof CompletionException || plain instanceof FatalErrorException)
@@ -80,13 +82,13 @@ public final class Failures {
                 : plain;
     }
 
-    static String typeOf(Throwable failure) {
+    public static String typeOf(Throwable failure) {
         return failure instanceof WorkflowFailure known
                 ? known.type()
                 : failure.getClass().getName();
     }
 
-    static String messageOf(Throwable failure) {
+    public static String messageOf(Throwable failure) {
         return cut(
                 Objects.requireNonNullElse(
                         failure.getMessage(), failure.getClass().getSimpleName()),
@@ -94,7 +96,7 @@ public final class Failures {
     }
 
     /** For an exception that nobody has worded for the workflow. That of a commit, for example, says nothing by itself. */
-    static String messageWithCause(Throwable failure) {
+    public static String messageWithCause(Throwable failure) {
         Throwable root = failure;
         for (int depth = 0; root.getCause() != null && depth < MAX_CAUSES; depth++) {
             root = root.getCause();
@@ -105,7 +107,7 @@ public final class Failures {
                 : cut(own + "; caused by " + root, MAX_MESSAGE);
     }
 
-    static TaskFailureDetails.Builder details(Throwable failure) {
+    public static TaskFailureDetails.Builder details(Throwable failure) {
         StringBuilder trace = new StringBuilder();
         Throwable cause = failure;
         for (int depth = 0; cause != null && depth < MAX_CAUSES; depth++, cause = cause.getCause()) {
@@ -140,7 +142,7 @@ public final class Failures {
         return names;
     }
 
-    static String cut(String text, int limit) {
+    public static String cut(String text, int limit) {
         // Half of a surrogate pair would not survive being stored.
         return text.length() <= limit
                 ? text

@@ -4,6 +4,7 @@ import dev.inlay.state.internal.WorkflowRow;
 import dev.inlay.workflow.WorkflowStatus;
 import dev.inlay.workflow.internal.search.WorkflowQuery;
 import dev.inlay.workflow.internal.search.WorkflowSearch;
+import dev.inlay.workflow.internal.typed.declaration.Catalog;
 import java.util.List;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;

@@ -1,6 +1,5 @@
 package dev.inlay.services.aws;
 
-import dev.inlay.workflow.internal.typed.ExecutorSettings;
 import static dev.inlay.testkit.component.Calls.await;
 import static dev.inlay.testkit.component.Calls.result;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -20,9 +19,10 @@ import dev.inlay.workflow.WorkflowClient;
 import dev.inlay.workflow.WorkflowContext;
 import dev.inlay.workflow.internal.EmbeddedWorker;
 import dev.inlay.workflow.internal.LazyWorkflows;
-import dev.inlay.workflow.internal.typed.ActivityBean;
 import dev.inlay.workflow.internal.typed.BeanWorkflows;
-import dev.inlay.workflow.internal.typed.Proxies;
+import dev.inlay.workflow.internal.typed.ExecutorSettings;
+import dev.inlay.workflow.internal.typed.activity.ActivityBean;
+import dev.inlay.workflow.internal.typed.declaration.Proxies;
 import java.lang.reflect.InvocationHandler;
 import java.lang.reflect.Proxy;
 import java.util.HashMap;

@@ -18,7 +18,7 @@ import dev.inlay.spring.internal.VirtualThreads;
 import dev.inlay.time.BlockingCalls;
 import dev.inlay.time.internal.CallerContext;
 import dev.inlay.workflow.internal.LazyWorkflows;
-import dev.inlay.workflow.internal.typed.SideStore;
+import dev.inlay.workflow.internal.typed.activity.SideStore;
 import java.lang.reflect.Method;
 import java.util.Objects;
 import java.util.function.Function;

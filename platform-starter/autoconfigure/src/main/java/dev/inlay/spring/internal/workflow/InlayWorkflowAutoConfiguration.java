@@ -1,6 +1,5 @@
 package dev.inlay.spring.internal.workflow;
 
-import dev.inlay.workflow.internal.typed.ExecutorSettings;
 import dev.inlay.InlayRuntime;
 import dev.inlay.spring.InlayProperties;
 import dev.inlay.spring.autoconfigure.InlayAutoConfiguration;
@@ -10,8 +9,9 @@ import dev.inlay.time.internal.DetachedThreads;
 import dev.inlay.workflow.WorkflowClient;
 import dev.inlay.workflow.internal.LazyWorkflows;
 import dev.inlay.workflow.internal.typed.BeanWorkflows;
+import dev.inlay.workflow.internal.typed.ExecutorSettings;
 import dev.inlay.workflow.internal.typed.ReplayMode;
-import dev.inlay.workflow.internal.typed.WorkflowOutbox;
+import dev.inlay.workflow.internal.typed.client.WorkflowOutbox;
 import java.util.concurrent.Executors;
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
@@ -56,7 +56,9 @@ public class InlayWorkflowAutoConfiguration {
                         ? VirtualThreads.executor(name)
                         : Executors.newCachedThreadPool(DetachedThreads.factory(name)),
                 Boolean.TRUE.equals(properties.workflows().strict()),
- new ExecutorSettings(properties.workflows().exclusiveHandlers(), properties.workflows().strictRuns()),
+                new ExecutorSettings(
+                        properties.workflows().exclusiveHandlers(),
+                        properties.workflows().strictRuns()),
                 beans.getBeanProvider(ReplayMode.class).getIfAvailable(() -> ReplayMode.ON_CACHE_MISS),
                 new SpringAnnotations(new EmbeddedValueResolver(beans)));
     }

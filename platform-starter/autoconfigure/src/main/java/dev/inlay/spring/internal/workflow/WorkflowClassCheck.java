@@ -7,7 +7,7 @@ import dev.inlay.workflow.InvalidWorkflowException;
 import dev.inlay.workflow.Run;
 import dev.inlay.workflow.Signal;
 import dev.inlay.workflow.Update;
-import dev.inlay.workflow.internal.typed.Findings;
+import dev.inlay.workflow.internal.typed.declaration.Findings;
 import java.lang.reflect.Modifier;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -51,7 +51,8 @@ final class WorkflowClassCheck extends ClassVisitor {
             "WorkflowContext.once",
             Pattern.compile("java/lang/Thread\\.sleep|java/util/concurrent/TimeUnit\\.sleep"),
             "WorkflowContext.sleep",
-            Pattern.compile("java/util/concurrent/(locks/(Reentrant|ReentrantReadWrite|Stamped)Lock|Semaphore)\\.<init>"),
+            Pattern.compile(
+                    "java/util/concurrent/(locks/(Reentrant|ReentrantReadWrite|Stamped)Lock|Semaphore)\\.<init>"),
             "WorkflowContext.newLock",
             Pattern.compile("java/lang/(Inheritable)?ThreadLocal\\.(get|set)"),
             "a field",

@@ -1,0 +1,46 @@
+package dev.inlay.workflow.internal.typed.client;
+
+import dev.inlay.internal.failure.CallerErrors;
+import dev.inlay.pubsub.PublishRequest;
+import dev.inlay.workflow.internal.typed.BeanWorkflows;
+import java.sql.Connection;
+import java.util.function.Supplier;
+import reactor.core.publisher.Mono;
+
+/** Stores starts and signals in the transaction of their caller, and gives them to {@link BeanWorkflows#relay} after its commit. Thread-safe. */
+public interface WorkflowOutbox {
+
+    /** In the place of the name of a broker. A release that does not know it finds no such component, and keeps the events. */
+    String DESTINATION = "inlay:workflows";
+
+    /**
+     * False if the subscriber is in no transaction; then neither argument is used. A transaction of the subscriber's thread blocks for the check.
+     *
+     * @param check the event is stored only if this completes
+     */
+    Mono<Boolean> offer(Supplier<PublishRequest> event, Mono<Void> check);
+
+    /** Keeps a start that was just offered until the subscriber's transaction ends, for the signals that follow it. */
+    Mono<Void> rememberStart(String instanceId, byte[] start);
+
+    /** The first start that the subscriber's transaction has remembered for a workflow, if any. Stays on the subscriber's thread. */
+    Mono<byte[]> rememberedStart(String instanceId);
+
+    /** Whether the subscriber is in a transaction that may write. Stays on the subscriber's thread. */
+    default Mono<Boolean> isInTransaction() {
+        return Mono.just(false);
+    }
+
+    /** The same outbox for the transaction of a connection, instead of that of the subscriber. */
+    default WorkflowOutbox withConnection(Connection connection) {
+        throw CallerErrors.cannotJoinConnection();
+    }
+
+    /** False only if it is certain that nothing that was committed for this workflow is still waiting. */
+    Mono<Boolean> mayHave(String instanceId);
+
+    /** The same, but empty instead of waiting for a connection that the subscriber may be holding. */
+    default Mono<Boolean> mayHaveAtOnce(String instanceId) {
+        return mayHave(instanceId);
+    }
+}

@@ -1,0 +1,240 @@
+package dev.inlay.workflow.internal.typed.executor;
+
+import dev.inlay.codec.CodecException;
+import dev.inlay.codec.internal.ValueComparison;
+import dev.inlay.internal.call.ReturnStyle;
+import dev.inlay.workflow.internal.core.Run;
+import dev.inlay.workflow.internal.typed.ExecutorSettings;
+import dev.inlay.workflow.internal.typed.bytecode.CallStack;
+import dev.inlay.workflow.internal.typed.bytecode.ResultUse;
+import dev.inlay.workflow.internal.typed.declaration.InheritedType;
+import dev.inlay.workflow.internal.typed.declaration.Signature;
+import dev.inlay.workflow.internal.typed.declaration.Values;
+import dev.inlay.workflow.internal.typed.history.Abort;
+import dev.inlay.workflow.internal.typed.history.Journal;
+import dev.inlay.workflow.internal.typed.history.Recording;
+import java.lang.reflect.Type;
+import java.util.HashSet;
+import java.util.Objects;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * All that differs between the versions of the executor. A run keeps a lower version for good once an instance with only that version has taken one
+ * of its steps. Such an instance can take over a run of a higher version until the run relies on a difference. Only for the code of the workflow.
+ */
+public final class ExecutorVersion {
+
+    public static final int CURRENT = 3;
+
+    /** Among the values of {@code once}, before a version. It is no JSON, so a lower version stalls whether or not the code asks for a value. */
+    public static final String REQUIREMENT = "needs_executor_";
+
+    private final boolean isFirst;
+    private final boolean isThird;
+    private final ExecutorSettings settings;
+    private final Journal journal;
+    private final Abort abort;
+    private final Set<String> requirements;
+
+    /** The settings that the run has once done without, by their requirements. */
+    private final Set<String> declined = new HashSet<>(0);
+
+    private boolean requiresSecond;
+
+    ExecutorVersion(Recording recording, ExecutorSettings settings, Journal journal, Abort abort) {
+        this.isFirst = recording.executor == 1;
+        this.isThird = recording.executor >= 3;
+        this.requirements = recording.requirements;
+        this.requiresSecond = requirements.contains(REQUIREMENT + 2);
+        this.settings = settings;
+        this.journal = journal;
+        this.abort = abort;
+    }
+
+    /** The run does something that version 1 would do in another way. */
+    void requireSecond() {
+        if (!isFirst && !requiresSecond) {
+            requiresSecond = true;
+            journal.notes().addValues(REQUIREMENT + 2);
+        }
+    }
+
+    /** Whether the run has the corrections of version 3, for code that then calls {@link #usesThird} where they make a difference. */
+    boolean isThird() {
+        return isThird;
+    }
+
+    /** Whether the run does now what version 2 would do in another way. */
+    boolean usesThird() {
+        if (isThird && requirements.add(REQUIREMENT + 3)) {
+            journal.notes().addValues(REQUIREMENT + 3);
+        }
+        return isThird;
+    }
+
+    /** For a handler that has to wait for another one, if so. */
+    boolean excludesHandlers() {
+        return follows(REQUIREMENT + "3_exclusive_handlers", settings.excludesHandlers());
+    }
+
+    /** For a place where {@code inlay.workflows.strict-runs} changes the steps. */
+    boolean isStrict() {
+        return follows(REQUIREMENT + "3_strict_runs", settings.isStrict());
+    }
+
+    /** The first place where a setting matters decides for the whole run, so that the setting can be changed. */
+    private boolean follows(String requirement, boolean isSet) {
+        if (requirements.contains(requirement)) {
+            return true;
+        } else if (!isThird || !isSet || journal.isReplaying() || declined.contains(requirement)) {
+            declined.add(requirement);
+            return false;
+        }
+        requirements.add(requirement);
+        journal.notes().addValues(requirement);
+        return true;
+    }
+
+    /** Otherwise a branch that never waits runs on the thread of its parent, and sees its thread-locals and locks. */
+    boolean startsThreadForEachBranch() {
+        return isThird && settings.isStrict();
+    }
+
+    /** Version 1 gives each call in a function a placeholder, whatever the function does with it. */
+    ResultUse useOfResult(CallStack stack) {
+        return isFirst ? ResultUse.RETURNED : stack.resultUse();
+    }
+
+    void checkMayWait(Branch branch) {
+        if (isFirst && branch.kind == Branch.Kind.ASYNC) {
+            throw refusal("waits");
+        }
+    }
+
+    /**
+     * How the result of a function follows from that of its tail call. Version 1 guesses that from what the function has returned.
+     *
+     * @param hasResult false for a {@code Runnable}
+     */
+    ResultUse useAfterReturn(Branch branch, boolean hasResult, @Nullable Object returned) {
+        if (branch.tailCalls.size() != 1) {
+            if (isFirst) {
+                throw refusal("makes " + branch.tailCalls.size() + " calls");
+            }
+            requireSecond();
+            return ResultUse.OTHER;
+        }
+        Branch.TailCall call = branch.tailCalls.get(0);
+        Signature signature = call.signature();
+        if (!hasResult) {
+            return ResultUse.DISCARDED;
+        } else if (!isFirst) {
+            if (call.use() == ResultUse.DISCARDED && signature.hasResult()) {
+                requireSecond();
+            }
+            return call.use();
+        } else if (Objects.equals(returned, call.placeholder()) || (!signature.hasResult() && returned != null)) {
+            return ResultUse.RETURNED;
+        } else if (returned == null && signature.style() != ReturnStyle.VALUE) {
+            return ResultUse.UNWRAPPED;
+        }
+        throw refusal("changes the result of a call");
+    }
+
+    private Abort.Signal refusal(String deed) {
+        return abort.misuse(
+                deed
+                        + " in WorkflowContext.async, which a run of an earlier release of Inlay cannot do (cure: return the result of one call as it is, until this run has ended)");
+    }
+
+    /** Version 1 cancels a call in a {@code finally} block like any other, and so does version 2 in a class without line numbers. */
+    boolean isCleanup(CallStack stack) {
+        return !isFirst && stack.isCleanup(this::usesThird);
+    }
+
+    boolean hasUnfinishedCleanup(CallStack stack) {
+        return stack.hasUnfinishedCleanup(this::usesThird);
+    }
+
+    /** In version 1, tasks begin although a cancellation is stored, and a run completes although a cancellation has stopped a task. */
+    boolean cancelsAllWork() {
+        return !isFirst;
+    }
+
+    /** Version 1 ends a run although it has not seen all accepted signals. */
+    boolean awaitsSignals() {
+        return !isFirst;
+    }
+
+    /** Version 1 appends every attempt to the history. */
+    boolean overwritesRetries() {
+        return !isFirst;
+    }
+
+    /** Version 1 lets the order of the list decide among the tasks of {@code any} that have ended. */
+    <T> T winner(T firstInList, T firstToEnd) {
+        if (!firstInList.equals(firstToEnd)) {
+            requireSecond();
+        }
+        return isFirst ? firstInList : firstToEnd;
+    }
+
+    /** Version 1 still waits for the tasks that a loser of {@code any} has started. */
+    void release(Branch loser) {
+        if (isFirst) {
+            loser.children.forEach(child -> child.setAwaited(child.isAwaited()));
+        } else if (!loser.children.isEmpty()) {
+            requireSecond();
+        }
+        loser.setAwaited(false);
+    }
+
+    /** Version 1 only counts the UUIDs of a run, and a rerun repeats them. */
+    String nextUuidSalt(Run run) {
+        if (isFirst) {
+            return "";
+        }
+        String source = run.start().getWorkflowInstance().getInstanceId();
+        String salt = journal.uuid(source.equals(run.instanceId()) ? "" : "/" + run.instanceId());
+        if (!salt.isEmpty()) {
+            requireSecond();
+        }
+        return salt;
+    }
+
+    /** Version 1 stores a value that loses something, so its runs must stay readable for it. */
+    boolean readsNeutralForm() {
+        return !isFirst;
+    }
+
+    /** Version 1 stores every value. One that is stored already is not refused in a replay. */
+    boolean mayRefuseValues() {
+        return !isFirst && !journal.isDecided();
+    }
+
+    /** Version 1 reads with the application's mapper as it is: times in UTC, sets in hash order, and an inherited {@code List<T>} as maps. */
+    <T> @Nullable T read(byte[] json, Type type, Values values) {
+        if (requiresSecond && !isFirst) {
+            return values.decode(json, type);
+        }
+        T ofFirst;
+        try {
+            ofFirst =
+                    values.plain().decode(json, type instanceof InheritedType inherited ? inherited.declared() : type);
+        } catch (CodecException unreadable) {
+            // Version 1 cannot have gone on with this value, so its runs may read it, too.
+            T value = values.decode(json, type);
+            requireSecond();
+            return value;
+        }
+        if (isFirst) {
+            return ofFirst;
+        }
+        T value = values.decode(json, type);
+        if (ValueComparison.differ(ofFirst, value)) {
+            requireSecond();
+        }
+        return value;
+    }
+}

@@ -1,0 +1,78 @@
+package dev.inlay.workflow.internal.typed.executor;
+
+import dev.inlay.protocol.internal.workflow.HistoryEvent;
+import dev.inlay.workflow.Signal;
+import dev.inlay.workflow.internal.typed.declaration.WorkflowClass;
+import dev.inlay.workflow.internal.typed.history.NewEvents;
+
+/**
+ * Decides about a message that comes when its run is about to end. Its method runs on trial, because the step is not stored yet. If the message could
+ * not have its effect, the step is taken again without it, and the sender is refused. A signal that is already acknowledged runs to its end instead.
+ * Only for the code of the workflow.
+ */
+final class LateMessages {
+
+    private final RunParts parts;
+    private NewEvents step = NewEvents.none();
+    private boolean hasRunMethodReturned;
+
+    LateMessages(RunParts parts) {
+        this.parts = parts;
+    }
+
+    void beginStep(NewEvents added) {
+        step = added;
+    }
+
+    void runMethodHasReturned() {
+        hasRunMethodReturned = true;
+    }
+
+    /**
+     * Starts the method of a message.
+     *
+     * @param isOvertaken whether the message was accepted before a cancellation, which therefore stops it like a method that has begun
+     * @return false for an update that must be rejected
+     */
+    boolean start(HistoryEvent message, WorkflowClass.Handler handler, boolean isOvertaken, Runnable method) {
+        Branches branches = parts.branches();
+        Cancellation cancellation = parts.cancellation();
+        boolean isSignal = handler.kind() == Signal.class;
+        boolean isForbidden = cancellation.forbidsWork();
+        boolean isProtected =
+                isSignal && parts.version().isThird() && (isForbidden ? !isOvertaken : cancellation.isEnding());
+        boolean isUnread = hasRunMethodReturned && !cancellation.isEnding() && !mayBeRead();
+        long changes = parts.dispatcher().changes();
+
+        Branch branch = new Branch(Branch.Kind.HANDLER, branches.root, handler, isProtected);
+        cancellation.beforeHandler();
+        if (!isProtected) {
+            cancellation.passOnTo(branch);
+        }
+        branches.start(branch, method);
+
+        boolean hasSteps = parts.dispatcher().changes() != changes;
+        boolean isInVain = isUnread && !hasSteps && !parts.journal().isReplaying();
+        if (isSignal && (isInVain || (isProtected && isForbidden && cancellation.wouldStop(branch)))) {
+            refuseIfPossible(message);
+        }
+        if (isProtected && hasSteps) {
+            parts.version().usesThird();
+        }
+        return isSignal || !isInVain;
+    }
+
+    /** Whether any code is left that could see a changed field. Released code may rely on a task that reads it after an activity. */
+    private boolean mayBeRead() {
+        Branches branches = parts.branches();
+        return parts.checks().settings().isStrict() ? branches.awaitsCondition() : branches.threads() > 0;
+    }
+
+    /** Returns only if the signal is acknowledged. */
+    void refuseIfPossible(HistoryEvent signal) {
+        if (!parts.journal().isReplaying() && step.canRefuse(signal)) {
+            step.corrections().refused().add(signal);
+            throw parts.abort().raise(new Branches.Restart());
+        }
+    }
+}

@@ -1,0 +1,124 @@
+package dev.inlay.workflow.internal.typed.executor;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import dev.inlay.codec.CodecException;
+import dev.inlay.codec.JsonCodec;
+import dev.inlay.codec.TypeRef;
+import dev.inlay.protocol.internal.workflow.ExecutionStartedEvent;
+import dev.inlay.protocol.internal.workflow.HistoryEvent;
+import dev.inlay.workflow.internal.core.Run;
+import dev.inlay.workflow.internal.typed.ExecutorSettings;
+import dev.inlay.workflow.internal.typed.declaration.Signature;
+import dev.inlay.workflow.internal.typed.declaration.Values;
+import dev.inlay.workflow.internal.typed.history.Abort;
+import dev.inlay.workflow.internal.typed.history.Journal;
+import dev.inlay.workflow.internal.typed.history.Recording;
+import java.lang.reflect.Type;
+import java.time.DayOfWeek;
+import java.time.OffsetDateTime;
+import java.time.ZonedDateTime;
+import java.util.List;
+import java.util.Set;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.Arguments;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.MethodSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** A run reads its values in one way from its start to its end, whichever release takes its steps. */
+class RunCodecTests {
+
+    private static final Values STRICT = new Values(JsonCodec.standard(), "shop", true);
+    private static final Type NAMES = new TypeRef<Set<String>>() {}.type();
+    private static final ZonedDateTime BERLIN = ZonedDateTime.parse("2031-03-01T00:30+01:00[Europe/Berlin]");
+
+    record Item(String name) {}
+
+    interface Source<T> {
+        List<T> all();
+    }
+
+    interface Items extends Source<Item> {}
+
+    private Journal journal;
+
+    /** @param executor as a step stores it: 0 for the first */
+    private RunCodec replaying(int executor, Values values) {
+        HistoryEvent.Builder opening = HistoryEvent.newBuilder();
+        opening.getWorkflowStartedBuilder()
+                .getInlayNotesBuilder()
+                .setExecutorVersion(executor)
+                .setHasNoTasks(true);
+        Recording recording = new Recording(List.of(opening.build()));
+        Abort abort = new Abort();
+        journal = new Journal(recording, abort);
+        return new RunCodec(values, new ExecutorVersion(recording, ExecutorSettings.UNSET, journal, abort));
+    }
+
+    static Stream<Arguments> readings() {
+        return Stream.of(
+                Arguments.of(NAMES, "[\"b\",\"a\"]", "[a, b]", "[b, a]"),
+                Arguments.of(NAMES, "[\"a\",\"b\"]", "[a, b]", "[a, b]"),
+                Arguments.of(
+                        OffsetDateTime.class,
+                        "\"2031-03-01T00:30+01:00\"",
+                        "2031-02-28T23:30Z",
+                        "2031-03-01T00:30+01:00"),
+                Arguments.of(Object.class, "[1.50E0]", "[1.5]", "[1.50]"),
+                Arguments.of(Item.class, "{\"name\":\"a\"}", "Item[name=a]", "Item[name=a]"),
+                Arguments.of(
+                        Signature.of(Items.class, Source.class.getMethods()[0]).result(),
+                        "[{\"name\":\"a\"}]",
+                        "[{name=a}]",
+                        "[Item[name=a]]"));
+    }
+
+    @ParameterizedTest
+    @MethodSource("readings")
+    void aRunIsClosedToTheFirstExecutorOnlyIfThatReadsAnotherValue(
+            Type type, String json, String ofFirst, String ofCurrent) {
+        assertThat(replaying(0, STRICT).<Object>decode(json.getBytes(UTF_8), type))
+                .hasToString(ofFirst);
+        assertThat(journal.notes().getValuesList()).isEmpty();
+
+        assertThat(replaying(2, STRICT).<Object>decode(json.getBytes(UTF_8), type))
+                .hasToString(ofCurrent);
+        assertThat(journal.notes().getValuesList().contains(ExecutorVersion.REQUIREMENT))
+                .isEqualTo(!ofFirst.equals(ofCurrent));
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"[\"MONDAY\",\"FRIDAY\"]", "[\"FRIDAY\",\"MONDAY\"]"})
+    void aHashOrderThatAgreesOnlyInThisProcessClosesTheRun(String json) {
+        replaying(2, STRICT).decode(json.getBytes(UTF_8), new TypeRef<Set<DayOfWeek>>() {}.type());
+
+        assertThat(journal.notes().getValuesList()).containsExactly(ExecutorVersion.REQUIREMENT);
+    }
+
+    @Test
+    void aValueThatIsStoredAlreadyIsNotRefused() {
+        assertThatThrownBy(() -> STRICT.encode(5L, Object.class)).isInstanceOf(CodecException.class);
+        assertThat(replaying(2, STRICT).encode(5L, Object.class))
+                .asString(UTF_8)
+                .isEqualTo("5");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"shop, false, true", "other, true, false", ", false, false", ", true, true"})
+    void aResultHasARegionOnlyForTheOwnApplicationOrByChoice(String parent, boolean isStrict, boolean hasRegion) {
+        ExecutionStartedEvent.Builder start = ExecutionStartedEvent.newBuilder();
+        if (parent != null) {
+            start.getParentInstanceBuilder().setAppID(parent);
+        }
+        JsonCodec writer = replaying(2, new Values(JsonCodec.standard(), "shop", isStrict))
+                .toCallerOf(new Run("w", 1, start.build()));
+
+        assertThat(new String(writer.encode(BERLIN, ZonedDateTime.class), UTF_8).contains("Berlin"))
+                .isEqualTo(hasRegion);
+    }
+}

@@ -36,7 +36,7 @@ import reactor.core.publisher.Mono;
 public record Signature(Method method, List<Type> parameters, Type result, ReturnStyle style) {
 
     /** @param owner has or inherits the method */
-    static Signature of(Class<?> owner, Method method) {
+    public static Signature of(Class<?> owner, Method method) {
         ReturnStyle style = ReturnStyle.of(method);
         Type result =
                 switch (style) {

@@ -88,7 +88,7 @@ class RunCodecTests {
 
         assertThat(replaying(2, STRICT).<Object>decode(json.getBytes(UTF_8), type))
                 .hasToString(ofCurrent);
-        assertThat(journal.notes().getValuesList().contains(ExecutorVersion.REQUIREMENT))
+        assertThat(journal.notes().getValuesList().contains("needs_executor_2"))
                 .isEqualTo(!ofFirst.equals(ofCurrent));
     }
 
@@ -97,7 +97,7 @@ class RunCodecTests {
     void aHashOrderThatAgreesOnlyInThisProcessClosesTheRun(String json) {
         replaying(2, STRICT).decode(json.getBytes(UTF_8), new TypeRef<Set<DayOfWeek>>() {}.type());
 
-        assertThat(journal.notes().getValuesList()).containsExactly(ExecutorVersion.REQUIREMENT);
+        assertThat(journal.notes().getValuesList()).containsExactly("needs_executor_2");
     }
 
     @Test

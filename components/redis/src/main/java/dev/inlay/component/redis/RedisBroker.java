@@ -6,7 +6,7 @@ import dev.inlay.pubsub.BrokerMessage;
 import dev.inlay.pubsub.MessageBroker;
 import dev.inlay.pubsub.SubscribeRequest;
 import dev.inlay.pubsub.Subscription;
-import dev.inlay.pubsub.internal.Backlogs;
+import dev.inlay.pubsub.internal.BacklogSource;
 import io.lettuce.core.KeyScanArgs;
 import io.lettuce.core.XAddArgs;
 import io.lettuce.core.resource.ClientResources;
@@ -25,7 +25,7 @@ import reactor.core.publisher.Sinks;
  * <p>Unlike Dapr, a message whose handler failed stays pending, and each subscription has a consumer name of its own ({@link
  * StreamConsumer}).
  */
-final class RedisBroker implements MessageBroker, Backlogs {
+final class RedisBroker implements MessageBroker, BacklogSource {
 
     /** How long the end of the component waits for subscriptions to give their messages back. */
     private static final Duration LEAVE_LIMIT = Duration.ofSeconds(2);

@@ -4,7 +4,7 @@ import dev.inlay.component.AppIdentity;
 import dev.inlay.internal.deadletter.DeadLetterMetadata;
 import dev.inlay.pubsub.BrokerMessage;
 import dev.inlay.pubsub.Subscription;
-import dev.inlay.pubsub.internal.Backlogs;
+import dev.inlay.pubsub.internal.BacklogSource;
 import dev.inlay.pubsub.internal.sql.SqlBroker;
 import reactor.core.publisher.Flux;
 import reactor.core.publisher.Mono;
@@ -15,12 +15,12 @@ import reactor.core.publisher.Mono;
  * @param isResumed whether the cluster may have copies from an earlier attempt
  */
 record EventCopy(
-        Backlogs source, SqlBroker target, AppIdentity app, boolean isResumed, MoveLock lock, MoveCounts counts) {
+        BacklogSource source, SqlBroker target, AppIdentity app, boolean isResumed, MoveLock lock, MoveCounts counts) {
 
     private static final String OWN_GROUP = "";
 
     /** Whether there is anything to copy. */
-    static Mono<Boolean> hasMessages(Backlogs source, AppIdentity app) {
+    static Mono<Boolean> hasMessages(BacklogSource source, AppIdentity app) {
         return Flux.just(OWN_GROUP, Subscription.DEAD_LETTER_GROUP)
                 .concatMap(group -> source.topics(group)
                         .concatMap(topic -> source.waiting(topic, group))
@@ -38,8 +38,8 @@ record EventCopy(
     }
 
     private Mono<Void> copy(String topic, String group, MoveCounts.Kind kind) {
-        Flux<Backlogs.Waiting> waiting = source.waiting(topic, group).filter(each -> isOwn(each.message(), group, app));
-        Flux<Backlogs.Waiting> missing = EarlierCopies.among(
+        Flux<BacklogSource.Waiting> waiting = source.waiting(topic, group).filter(each -> isOwn(each.message(), group, app));
+        Flux<BacklogSource.Waiting> missing = EarlierCopies.among(
                         isResumed ? target.peek(topic, group, Integer.MAX_VALUE) : Flux.empty())
                 .flatMapMany(copies -> waiting.filter(each -> {
                     boolean isCopied = copies.claim(each.message());
@@ -48,7 +48,7 @@ record EventCopy(
                 }));
         // Also if nothing waits, so that the group misses no event of an application that has moved earlier.
         return target.createGroup(topic, group)
-                .thenMany(Batches.of(missing, each -> each.message().data().length))
+                .thenMany(TransactionBatches.of(missing, each -> each.message().data().length))
                 .concatMap(
                         batch -> lock.confirm()
                                 .then(Mono.defer(() -> target.addToGroup(topic, group, batch)))

@@ -4,7 +4,7 @@ import dev.inlay.cluster.internal.move.MoveSource.EventFile;
 import dev.inlay.component.AppIdentity;
 import dev.inlay.component.ComponentManifest;
 import dev.inlay.pubsub.MessageBroker;
-import dev.inlay.pubsub.internal.Backlogs;
+import dev.inlay.pubsub.internal.BacklogSource;
 import dev.inlay.pubsub.internal.sql.SqlBroker;
 import org.jspecify.annotations.Nullable;
 import reactor.core.publisher.Mono;
@@ -15,7 +15,7 @@ record FormerBrokers(MovePlan plan, AppIdentity app, MoveComponents components) 
     /** Empty unless this instance has the file, and the file has events or dead letters of the application. */
     Mono<EventFile> fileWithMessages() {
         return file().filterWhen(file -> components.with(
-                MessageBroker.class, file.broker(), from -> EventCopy.hasMessages((Backlogs) from, app)));
+                MessageBroker.class, file.broker(), from -> EventCopy.hasMessages((BacklogSource) from, app)));
     }
 
     Mono<Void> copyFile(boolean isResumed, MoveLock lock, MoveCounts counts) {
@@ -38,7 +38,7 @@ record FormerBrokers(MovePlan plan, AppIdentity app, MoveComponents components) 
                 MessageBroker.class,
                 plan.broker(),
                 target -> components.with(MessageBroker.class, former, from -> new EventCopy(
-                                (Backlogs) from, (SqlBroker) target, app, isResumed, lock, counts)
+                                (BacklogSource) from, (SqlBroker) target, app, isResumed, lock, counts)
                         .copy()));
     }
 }

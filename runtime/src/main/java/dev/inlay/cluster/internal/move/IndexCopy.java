@@ -17,22 +17,22 @@ import reactor.core.publisher.Mono;
 /** Copies the index of workflows. Does nothing if a store has no usable one. */
 record IndexCopy(StateStore source, StateStore target) {
 
-    Mono<Void> copy(Copying copying) {
-        return open(source, copying)
-                .flatMapMany(from -> open(target, copying).flatMapMany(to -> replace(from, to, false, copying)))
-                .doOnNext(count -> copying.counts().add(MoveCounts.Kind.WORKFLOWS, count))
+    Mono<Void> copy(CopyContext context) {
+        return open(source, context)
+                .flatMapMany(from -> open(target, context).flatMapMany(to -> replace(from, to, false, context)))
+                .doOnNext(count -> context.counts().add(MoveCounts.Kind.WORKFLOWS, count))
                 .then();
     }
 
     /** Deletes the copies of earlier attempts. */
-    Mono<Void> undo(Copying copying) {
-        return open(target, copying)
-                .flatMapMany(index -> replace(index, index, true, copying))
+    Mono<Void> undo(CopyContext context) {
+        return open(target, context)
+                .flatMapMany(index -> replace(index, index, true, context))
                 .then();
     }
 
-    private static Mono<WorkflowIndex> open(StateStore store, Copying copying) {
-        AppIdentity app = copying.keys().app();
+    private static Mono<WorkflowIndex> open(StateStore store, CopyContext context) {
+        AppIdentity app = context.keys().app();
         return Mono.just(store)
                 .ofType(IndexedStore.class)
                 .flatMap(indexed -> indexed.workflowIndex(app.namespaceOrDefault() + "/" + app.appId()))
@@ -40,7 +40,7 @@ record IndexCopy(StateStore source, StateStore target) {
     }
 
     /** Emits the number of rows of each batch. */
-    private static Flux<Integer> replace(WorkflowIndex from, WorkflowIndex to, boolean byTombstones, Copying copying) {
+    private static Flux<Integer> replace(WorkflowIndex from, WorkflowIndex to, boolean byTombstones, CopyContext context) {
         return Pages.read(
                         Integer.MAX_VALUE,
                         (@Nullable WorkflowRow last) -> from.find(
@@ -48,15 +48,15 @@ record IndexCopy(StateStore source, StateStore target) {
                                 WorkflowIndex.MAX_BATCH))
                 .buffer(WorkflowIndex.MAX_BATCH)
                 .concatMap(
-                        rows -> copying.existing()
-                                .without(rows, row -> List.of(copying.keys().workflow(row.instanceId())), row -> {}),
+                        rows -> context.existing()
+                                .without(rows, row -> List.of(context.keys().workflow(row.instanceId())), row -> {}),
                         0)
                 .filter(rows -> !rows.isEmpty())
-                .concatMap(rows -> write(to, rows, byTombstones, copying).thenReturn(rows.size()), 0);
+                .concatMap(rows -> write(to, rows, byTombstones, context).thenReturn(rows.size()), 0);
     }
 
     /** In place of a tombstone or an earlier copy: the cluster had none of these workflows. */
-    private static Mono<?> write(WorkflowIndex index, List<WorkflowRow> rows, boolean asTombstones, Copying copying) {
+    private static Mono<?> write(WorkflowIndex index, List<WorkflowRow> rows, boolean asTombstones, CopyContext context) {
         return index.revisions(rows.stream().map(WorkflowRow::instanceId).toList())
                 .map(revisions -> rows.stream()
                         .map(row -> new WorkflowIndex.Change(
@@ -65,7 +65,7 @@ record IndexCopy(StateStore source, StateStore target) {
                                 revisions.getOrDefault(row.instanceId(), WorkflowIndex.ABSENT),
                                 ThreadLocalRandom.current().nextLong(1, Long.MAX_VALUE)))
                         .toList())
-                .delayUntil(changes -> copying.lock().confirm())
-                .flatMap(changes -> index.write(changes, copying.time().now()));
+                .delayUntil(changes -> context.lock().confirm())
+                .flatMap(changes -> index.write(changes, context.time().now()));
     }
 }

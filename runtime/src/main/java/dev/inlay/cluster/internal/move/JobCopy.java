@@ -33,19 +33,19 @@ record JobCopy(List<JobExport> sources, JobImport target, StateKeys keys) {
                 .map(DocumentStore.Document::key);
     }
 
-    Mono<Void> copy(Copying copying) {
+    Mono<Void> copy(CopyContext context) {
         Flux<JobExport.Entry> jobs = Flux.fromIterable(sources).concatMap(JobExport::jobs, 0);
-        Mono<Void> copied = Batches.of(jobs, entry -> entry.job().data().value().length)
-                .concatMap(batch -> copy(batch, copying), 0)
+        Mono<Void> copied = TransactionBatches.of(jobs, entry -> entry.job().data().value().length)
+                .concatMap(batch -> copy(batch, context), 0)
                 .then();
-        return target.asReplica(copied).then(copyDocuments(copying));
+        return target.asReplica(copied).then(copyDocuments(context));
     }
 
-    private Mono<Void> copy(List<JobExport.Entry> batch, Copying copying) {
-        MoveCounts counts = copying.counts();
-        return copying.existing()
+    private Mono<Void> copy(List<JobExport.Entry> batch, CopyContext context) {
+        MoveCounts counts = context.counts();
+        return context.existing()
                 .without(batch, this::namesOf, entry -> counts.skip(target.key(entry)))
-                .delayUntil(own -> copying.lock().confirm())
+                .delayUntil(own -> context.lock().confirm())
                 .flatMapIterable(own -> own)
                 .flatMap(
                         entry -> target.add(entry)
@@ -63,30 +63,30 @@ record JobCopy(List<JobExport> sources, JobImport target, StateKeys keys) {
                 : List.of(target.key(entry));
     }
 
-    private Mono<Void> copyDocuments(Copying copying) {
+    private Mono<Void> copyDocuments(CopyContext context) {
         return Flux.fromIterable(sources)
                 .concatMap(JobExport::documents, 0)
                 .filter(document -> LASTING.stream().anyMatch(document.key()::startsWith))
                 .concatMap(
-                        document -> copying.lock().confirm().then(Mono.defer(() -> target.documents()
+                        document -> context.lock().confirm().then(Mono.defer(() -> target.documents()
                                 .write(document.key(), "", document.content(), document.expiry()))),
                         0)
                 .then(Mono.defer(() -> SchedulerDocuments.pausesChanged(target.documents())));
     }
 
     /** Deletes the copies of earlier attempts. */
-    Mono<Void> undo(Copying copying) {
-        return copies(target.keys(), copying)
+    Mono<Void> undo(CopyContext context) {
+        return copies(target.keys(), context)
                 .flatMap(target::delete, CONCURRENCY)
-                .thenMany(copies(documentKeys(), copying))
+                .thenMany(copies(documentKeys(), context))
                 .concatMap(key -> target.documents().delete(KeyRange.only(key)))
                 .then();
     }
 
-    private static Flux<String> copies(Flux<String> names, Copying copying) {
-        return Batches.of(names, String::length)
-                .concatMap(batch -> copying.existing().without(batch, List::of, name -> {}), 0)
-                .delayUntil(batch -> copying.lock().confirm())
+    private static Flux<String> copies(Flux<String> names, CopyContext context) {
+        return TransactionBatches.of(names, String::length)
+                .concatMap(batch -> context.existing().without(batch, List::of, name -> {}), 0)
+                .delayUntil(batch -> context.lock().confirm())
                 .concatMapIterable(batch -> batch, 1);
     }
 }

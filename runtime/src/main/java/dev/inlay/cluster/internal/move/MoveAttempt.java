@@ -122,10 +122,10 @@ final class MoveAttempt {
         IndexCopy index = new IndexCopy(from.store(), target.store());
         JobCopy jobs = new JobCopy(formerJobs, new JobImport(jobsOf(cluster), app), keys);
         Mono<Boolean> isUsed = source.file() == null ? running.answersProbe(from.store()) : Mono.just(false);
-        return state.survey(counts).flatMap(survey -> refuseIf(isUsed, this::formerInstanceRuns)
+        return state.versions(counts).flatMap(survey -> refuseIf(isUsed, this::formerInstanceRuns)
                 .then(begin())
                 .flatMap(record -> marks(target, keys, state, jobs).flatMap(marks -> {
-                    Copying copying = new Copying(
+                    CopyContext copying = new CopyContext(
                             keys,
                             new ExistingData(target.store(), keys.marks(), marks),
                             last.mayHaveCopies(),
@@ -159,7 +159,7 @@ final class MoveAttempt {
     }
 
     private Mono<Void> deleteOutdated(
-            String fingerprint, Copying copying, StateCopy state, IndexCopy index, JobCopy jobs) {
+            String fingerprint, CopyContext copying, StateCopy state, IndexCopy index, JobCopy jobs) {
         if (!last.mayHaveCopies()) {
             return Mono.empty();
         }

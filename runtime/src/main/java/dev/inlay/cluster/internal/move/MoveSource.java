@@ -11,7 +11,7 @@ import reactor.core.publisher.Mono;
  * @param name for messages
  * @param state null if the state stays where it is
  * @param cluster where a former cluster would have its members and jobs; null if there cannot have been one
- * @param broker one on a server, which implements {@link dev.inlay.pubsub.internal.Backlogs}; null for none
+ * @param broker one on a server, which implements {@link dev.inlay.pubsub.internal.BacklogSource}; null for none
  * @param events null if the events stay where they are
  * @param file the one that has the state; null for a server
  */
@@ -34,7 +34,7 @@ public record MoveSource(
     /**
      * The local file of a broker.
      *
-     * @param broker reads it, and implements {@link dev.inlay.pubsub.internal.Backlogs}
+     * @param broker reads it, and implements {@link dev.inlay.pubsub.internal.BacklogSource}
      * @param changed null if this instance does not have the file
      */
     public record EventFile(

@@ -42,27 +42,27 @@ record StateCopy(StateStore source, boolean isFile, StateStore target, StateKeys
             String key, StoredValue stored, @Nullable Instant expiry) {}
 
     /** First completes interrupted saves, because a journal is not copied. */
-    Mono<Survey> survey(MoveCounts counts) {
+    Mono<KeyVersions> versions(MoveCounts counts) {
         Mono<Void> whole =
                 source instanceof JournaledStore store ? store.finishTransactions(keys.prefix()) : Mono.empty();
-        return whole.then(survey(key -> {
+        return whole.then(versions(key -> {
             if (keys.isData(key)) {
                 counts.find();
             }
         }));
     }
 
-    Mono<Boolean> differsFrom(Survey earlier) {
-        return survey(key -> {}).map(later -> later.showsWritesSince(earlier));
+    Mono<Boolean> differsFrom(KeyVersions earlier) {
+        return versions(key -> {}).map(later -> later.showsWritesSince(earlier));
     }
 
-    private Mono<Survey> survey(Consumer<String> found) {
+    private Mono<KeyVersions> versions(Consumer<String> found) {
         String probe = RunningInstances.probeKey(keys.app());
         return read(source, keys.all(source).filter(key -> !key.equals(probe)).doOnNext(found))
                 .collect(
-                        Survey::new,
-                        (survey, entry) ->
-                                survey.add(entry.key() + " " + entry.stored().etag(), entry.expiry() != null));
+                        KeyVersions::new,
+                        (versions, entry) ->
+                                versions.add(entry.key() + " " + entry.stored().etag(), entry.expiry() != null));
     }
 
     /** The names of what the target has. */
@@ -71,16 +71,16 @@ record StateCopy(StateStore source, boolean isFile, StateStore target, StateKeys
                 .get(0));
     }
 
-    Mono<Void> copy(Copying copying) {
-        MoveCounts counts = copying.counts();
-        return Batches.of(
+    Mono<Void> copy(CopyContext context) {
+        MoveCounts counts = context.counts();
+        return TransactionBatches.of(
                         read(source, keys.all(source).filter(keys::isData)),
                         entry -> (long) entry.key().length()
                                 + entry.stored().value().bytes().length)
                 .concatMap(
-                        batch -> copying.existing()
+                        batch -> context.existing()
                                 .without(batch, entry -> keys.namesOf(entry.key()), entry -> counts.skip(entry.key()))
-                                .delayUntil(own -> copying.lock().confirm().then(write(own, copying.isResumed())))
+                                .delayUntil(own -> context.lock().confirm().then(write(own, context.isResumed())))
                                 .doOnNext(own -> counts.add(MoveCounts.Kind.KEYS, own.size())),
                         1)
                 .then();
@@ -150,24 +150,24 @@ record StateCopy(StateStore source, boolean isFile, StateStore target, StateKeys
     }
 
     /** Deletes the copies of earlier attempts. */
-    Mono<Void> undo(Copying copying) {
-        return deleteCopies(keys.all(target).filter(keys::isData), copying);
+    Mono<Void> undo(CopyContext context) {
+        return deleteCopies(keys.all(target).filter(keys::isData), context);
     }
 
     /** The same for those that expire, whose changes no fingerprint shows. */
-    Mono<Void> undoExpiring(Copying copying) {
+    Mono<Void> undoExpiring(CopyContext context) {
         return deleteCopies(
                 read(target, keys.all(target).filter(keys::isData))
                         .filter(entry -> entry.expiry() != null)
                         .map(Entry::key),
-                copying);
+                context);
     }
 
-    private Mono<Void> deleteCopies(Flux<String> candidates, Copying copying) {
-        return Batches.of(candidates, String::length)
-                .concatMap(batch -> copying.existing().without(batch, keys::namesOf, key -> {}), 0)
+    private Mono<Void> deleteCopies(Flux<String> candidates, CopyContext context) {
+        return TransactionBatches.of(candidates, String::length)
+                .concatMap(batch -> context.existing().without(batch, keys::namesOf, key -> {}), 0)
                 .filter(copies -> !copies.isEmpty())
-                .delayUntil(copies -> copying.lock().confirm())
+                .delayUntil(copies -> context.lock().confirm())
                 .concatMap(
                         copies -> target.transact(copies.stream()
                                 .<StoreOperation>map(StoreDelete::new)

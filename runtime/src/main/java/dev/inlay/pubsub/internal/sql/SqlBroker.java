@@ -11,7 +11,7 @@ import dev.inlay.pubsub.BrokerMessage;
 import dev.inlay.pubsub.MessageBroker;
 import dev.inlay.pubsub.SubscribeRequest;
 import dev.inlay.pubsub.Subscription;
-import dev.inlay.pubsub.internal.Backlogs;
+import dev.inlay.pubsub.internal.BacklogSource;
 import dev.inlay.pubsub.internal.sql.MessageStore.Waiting;
 import dev.inlay.time.TimeSource;
 import java.time.Duration;
@@ -198,13 +198,13 @@ public final class SqlBroker implements MessageBroker, OwnDeadLetters {
     }
 
     /** Appends the messages of another broker to one group, in one transaction. */
-    public Mono<Void> addToGroup(String topic, String group, List<Backlogs.Waiting> messages) {
+    public Mono<Void> addToGroup(String topic, String group, List<BacklogSource.Waiting> messages) {
         return store.group(topic, groupOrOwn(group))
                 .flatMap(
                         id -> store.insert(id, messages.stream().map(this::copy).toList()));
     }
 
-    private NewMessage copy(Backlogs.Waiting waiting) {
+    private NewMessage copy(BacklogSource.Waiting waiting) {
         Instant expiry = waiting.expiry();
         return NewMessage.of(waiting.message(), json)
                 .livingFor(

@@ -13,7 +13,7 @@ import dev.inlay.pubsub.BrokerMessage;
 import dev.inlay.pubsub.MessageBroker;
 import dev.inlay.pubsub.SubscribeRequest;
 import dev.inlay.pubsub.Subscription;
-import dev.inlay.pubsub.internal.Backlogs;
+import dev.inlay.pubsub.internal.BacklogSource;
 import dev.inlay.time.TimeSource;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
@@ -30,7 +30,7 @@ import reactor.core.publisher.Sinks;
  * A broker in a SQLite file, for the applications of one machine. Applications look for messages of others ten times a
  * second. A message is kept until every consumer group of its topic has handled it.
  */
-final class SqliteBroker implements MessageBroker, OwnDeadLetters, Backlogs {
+final class SqliteBroker implements MessageBroker, OwnDeadLetters, BacklogSource {
 
     private static final Logger LOG = LoggerFactory.getLogger(SqliteBroker.class);
 

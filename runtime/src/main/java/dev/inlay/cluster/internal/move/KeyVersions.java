@@ -1,7 +1,7 @@
 package dev.inlay.cluster.internal.move;
 
 /** The versions of all keys of a state store. Not thread-safe. */
-final class Survey {
+final class KeyVersions {
 
     /** Values that expire are left out, because they go without a write. */
     private final Fingerprint lasting = new Fingerprint();
@@ -17,7 +17,7 @@ final class Survey {
         return lasting.hex();
     }
 
-    boolean showsWritesSince(Survey earlier) {
+    boolean showsWritesSince(KeyVersions earlier) {
         return !fingerprint().equals(earlier.fingerprint()) || !earlier.expiring.containsAll(expiring);
     }
 }

@@ -6,7 +6,7 @@ import org.jspecify.annotations.Nullable;
 import reactor.core.publisher.Flux;
 
 /** A broker whose waiting messages can be copied to another one. Changes nothing. An empty group is the component's own. */
-public interface Backlogs {
+public interface BacklogSource {
 
     /** @param expiry when the broker discards the message; null for never */
     record Waiting(BrokerMessage message, @Nullable Instant expiry) {}

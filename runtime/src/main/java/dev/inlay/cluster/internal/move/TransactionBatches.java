@@ -6,7 +6,7 @@ import java.util.function.ToLongFunction;
 import reactor.core.publisher.Flux;
 
 /** Divides what is copied into transactions. */
-final class Batches {
+final class TransactionBatches {
 
     /** Small enough for a single statement of MySQL's state store. */
     private static final long MAX_BYTES = 192 << 10;
@@ -14,7 +14,7 @@ final class Batches {
     /** What is assumed for an item beside its content. So this also limits their number. */
     private static final long ITEM_BYTES = 256;
 
-    private Batches() {}
+    private TransactionBatches() {}
 
     /** A batch ends with the item that reaches the limit. */
     static <T> Flux<List<T>> of(Flux<T> items, ToLongFunction<T> size) {

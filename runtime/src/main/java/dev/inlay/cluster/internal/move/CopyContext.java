@@ -7,5 +7,5 @@ import dev.inlay.time.TimeSource;
  *
  * @param isResumed whether the cluster may have copies from an earlier attempt
  */
-record Copying(
+record CopyContext(
         StateKeys keys, ExistingData existing, boolean isResumed, MoveLock lock, MoveCounts counts, TimeSource time) {}

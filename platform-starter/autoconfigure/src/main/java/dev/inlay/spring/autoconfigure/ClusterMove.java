@@ -62,7 +62,12 @@ record ClusterMove(
 
     private MoveSource files() {
         if (!former.hasState() && Files.exists(former.stateFile())) {
-            throw stateIsConfigured(former.stateFile().toString(), "move the file away");
+            throw invalid(
+                    from,
+                    "State moves only into the default store of the cluster, but the component '"
+                            + former.properties().state().defaultStore()
+                            + "' replaces that store. To move the state in "
+                            + former.stateFile() + ", remove that component. Otherwise move the file away.");
         }
         return former.inFiles();
     }
@@ -74,9 +79,6 @@ record ClusterMove(
                     "The application has no Redis. Keep spring.data.redis.host and the dependency io.lettuce:lettuce-core as long"
                             + " as this property is set.");
         }
-        if (!former.hasState() && !isStateInRedis) {
-            throw stateIsConfigured("Redis", "remove this property");
-        }
         if (former.properties().state().metadata().entrySet().stream()
                 .anyMatch(field -> field.getKey().equalsIgnoreCase("keyPrefix")
                         && field.getValue().equalsIgnoreCase("none"))) {
@@ -85,15 +87,7 @@ record ClusterMove(
                     "With keyPrefix: none, the keys of state cannot be told from the other keys in Redis. To keep the state"
                             + " there, configure a component of the type state.redis in place of inlay.state.metadata.");
         }
-        return former.inRedis();
-    }
-
-    private InvalidConfigurationPropertyValueException stateIsConfigured(String place, String otherwise) {
-        return invalid(
-                from,
-                "State moves only into the default store of the cluster, but the component '"
-                        + former.properties().state().defaultStore() + "' replaces that store. To move the state in "
-                        + place + ", remove that component. Otherwise " + otherwise + ".");
+        return former.inRedis(isStateInRedis);
     }
 
     static InvalidConfigurationPropertyValueException invalid(Source from, String reason) {

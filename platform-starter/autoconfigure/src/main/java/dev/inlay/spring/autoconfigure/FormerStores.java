@@ -54,17 +54,24 @@ record FormerStores(
                 hasState ? stateStore("state.sqlite", Map.of("connectionString", SqliteFiles.readOnly(file))) : null,
                 null,
                 null,
+                null,
                 eventFile(),
                 hasState ? ofState : null);
     }
 
-    /** Also for a former cluster in Redis. Outside of Kubernetes, a single instance had its events in the file. */
-    MoveSource inRedis() {
+    /**
+     * Also for a former cluster in Redis. Outside of Kubernetes, a single instance had its events in the file.
+     *
+     * @param isStateInRedis whether the application has configured its state store there
+     */
+    MoveSource inRedis(boolean isStateInRedis) {
+        ComponentManifest state = stateStore("state.redis", Map.of());
         Map<String, String> ofCluster = caseless(properties.cluster().metadata());
         ofCluster.keySet().removeIf(field -> !field.equalsIgnoreCase("keyPrefix"));
         return new MoveSource(
                 "the application's Redis",
-                hasState ? stateStore("state.redis", Map.of()) : null,
+                hasState ? state : null,
+                hasState || isStateInRedis ? null : state,
                 manifest("former-cluster", "cluster.redis", ofCluster),
                 hasEvents ? manifest(RuntimePropertiesMapper.DEFAULT_BROKER, "pubsub.redis", Map.of()) : null,
                 eventFile(),

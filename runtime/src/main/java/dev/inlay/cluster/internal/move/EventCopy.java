@@ -38,7 +38,8 @@ record EventCopy(
     }
 
     private Mono<Void> copy(String topic, String group, MoveCounts.Kind kind) {
-        Flux<BacklogSource.Waiting> waiting = source.waiting(topic, group).filter(each -> isOwn(each.message(), group, app));
+        Flux<BacklogSource.Waiting> waiting =
+                source.waiting(topic, group).filter(each -> isOwn(each.message(), group, app));
         Flux<BacklogSource.Waiting> missing = EarlierCopies.among(
                         isResumed ? target.peek(topic, group, Integer.MAX_VALUE) : Flux.empty())
                 .flatMapMany(copies -> waiting.filter(each -> {

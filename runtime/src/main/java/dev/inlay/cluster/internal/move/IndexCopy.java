@@ -40,7 +40,8 @@ record IndexCopy(StateStore source, StateStore target) {
     }
 
     /** Emits the number of rows of each batch. */
-    private static Flux<Integer> replace(WorkflowIndex from, WorkflowIndex to, boolean byTombstones, CopyContext context) {
+    private static Flux<Integer> replace(
+            WorkflowIndex from, WorkflowIndex to, boolean byTombstones, CopyContext context) {
         return Pages.read(
                         Integer.MAX_VALUE,
                         (@Nullable WorkflowRow last) -> from.find(
@@ -56,7 +57,8 @@ record IndexCopy(StateStore source, StateStore target) {
     }
 
     /** In place of a tombstone or an earlier copy: the cluster had none of these workflows. */
-    private static Mono<?> write(WorkflowIndex index, List<WorkflowRow> rows, boolean asTombstones, CopyContext context) {
+    private static Mono<?> write(
+            WorkflowIndex index, List<WorkflowRow> rows, boolean asTombstones, CopyContext context) {
         return index.revisions(rows.stream().map(WorkflowRow::instanceId).toList())
                 .map(revisions -> rows.stream()
                         .map(row -> new WorkflowIndex.Change(

@@ -35,7 +35,8 @@ record JobCopy(List<JobExport> sources, JobImport target, StateKeys keys) {
 
     Mono<Void> copy(CopyContext context) {
         Flux<JobExport.Entry> jobs = Flux.fromIterable(sources).concatMap(JobExport::jobs, 0);
-        Mono<Void> copied = TransactionBatches.of(jobs, entry -> entry.job().data().value().length)
+        Mono<Void> copied = TransactionBatches.of(
+                        jobs, entry -> entry.job().data().value().length)
                 .concatMap(batch -> copy(batch, context), 0)
                 .then();
         return target.asReplica(copied).then(copyDocuments(context));

@@ -12,13 +12,13 @@ import dev.inlay.job.internal.move.SchedulerMoves;
 import dev.inlay.job.internal.store.JobExport;
 import dev.inlay.job.internal.store.JobStore;
 import dev.inlay.job.local.LocalJobScheduler;
-import dev.inlay.state.StateStore;
 import dev.inlay.time.TimeSource;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
-import java.util.function.Supplier;
+import java.util.function.Function;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import reactor.core.Disposable;
@@ -46,8 +46,26 @@ final class MoveAttempt {
     private final MoveLock lock;
     private final MoveRecord last;
     private final TimeSource time;
-    private final RunningInstances running;
+    private final MoveRefusals refusals;
     private final MoveCounts counts = new MoveCounts();
+
+    /** All that a move with state copies before the events. */
+    private record Copies(StateCopy state, IndexCopy index, JobCopy jobs) {
+
+        Flux<String> existing() {
+            return state.existing().concatWith(jobs.existing());
+        }
+
+        Mono<Void> copy(CopyContext context) {
+            return Flux.concat(state.copy(context), index.copy(context), jobs.copy(context))
+                    .then();
+        }
+
+        Mono<Void> undo(CopyContext context) {
+            return Flux.concat(state.undo(context), index.undo(context), jobs.undo(context))
+                    .then();
+        }
+    }
 
     /** @param last what earlier attempts have left */
     MoveAttempt(
@@ -68,110 +86,151 @@ final class MoveAttempt {
         this.lock = lock;
         this.last = last;
         this.time = time;
-        this.running = new RunningInstances(app, plan.lease(), time);
+        this.refusals = new MoveRefusals(plan, components, new RunningInstances(app, plan.lease(), time));
     }
 
     Mono<Void> run() {
+        Mono<Void> move = Flux.concat(
+                        refusals.requireUnusedKeptStore(), refusals.requireNoReplacedState(), Mono.defer(this::move))
+                .then();
+        return Flux.concat(
+                        refusals.requireResumable(last),
+                        refusals.requireNoMembers(cluster),
+                        refusals.requireClosedFile(),
+                        Mono.using(this::logProgress, logging -> move, Disposable::dispose))
+                .then();
+    }
+
+    private Mono<Void> move() {
         ComponentManifest former = source.state();
-        Mono<Void> move = former == null
-                ? requireNoFormerMembers()
-                        .then(begin())
-                        .flatMap(record -> records.write(record.copying(record.fingerprint(), 0)))
-                        .flatMap(this::finish)
-                : components.withState(plan.state(), target -> moveWithState(former, target));
-        return refuseIf(running.hasMembers(cluster), MoveAttempt::membersRun)
-                .then(requireClosedFile())
-                .then(Mono.using(
-                        this::logProgress, logging -> requireUnusedKeptStore().then(move), Disposable::dispose));
+        if (former == null) {
+            Marks marks = new DocumentMarks(jobsOf(cluster).documents());
+            return withFormerCluster(null, jobs -> copyJobs(jobs, marks)).flatMap(record -> end(record, marks));
+        }
+        return components.withState(plan.state(), target -> moveWithState(former, target));
     }
 
     private Mono<Void> moveWithState(ComponentManifest former, State target) {
-        StateKeys keys = new StateKeys(app, target.owner());
-        return components
-                .withState(former, from -> withFormerJobs(from, target, keys))
+        StateMarks marks = new StateMarks(target.store(), new StateKeys(app, target.owner()));
+        return withFormerCluster(
+                        target, jobs -> components.withState(former, from -> copyAll(from, target, jobs, marks)))
                 // Only now is this process no user of the file.
-                .delayUntil(record -> requireClosedFile())
-                .flatMap(this::finish)
-                // Without the marks, an attempt that resumes would take the cluster's own data for copies.
-                .then(new ExistingData(target.store(), keys.marks(), 0)
-                        .removeMarks()
-                        .onErrorComplete());
+                .delayUntil(record -> refusals.requireClosedFile())
+                .flatMap(record -> end(record, marks));
     }
 
-    private Mono<MoveRecord> withFormerJobs(State from, State target, StateKeys keys) {
-        List<JobExport> jobs = new ArrayList<>();
-        jobs.add(Objects.requireNonNull(
-                LocalJobScheduler.of(from.ofActors(), app, time).extension(JobExport.class)));
-        ComponentManifest formerCluster = source.cluster();
-        if (formerCluster == null) {
-            return copy(from, target, keys, jobs);
+    /**
+     * @param target null if the state does not move
+     * @param copy gets the jobs of the former cluster, if there can have been one
+     */
+    private Mono<MoveRecord> withFormerCluster(
+            @Nullable State target, Function<List<JobExport>, Mono<MoveRecord>> copy) {
+        ComponentManifest manifest = source.cluster();
+        if (manifest == null) {
+            return copy.apply(List.of());
         }
-        return components.with(ClusterStore.class, formerCluster, former -> {
-            jobs.add(new ClusterJobExport(jobsOf(former), app, time));
-            return refuseIf(running.hasMembers(former), this::formerInstanceRuns)
-                    .then(copy(from, target, keys, jobs));
-        });
+        return components.with(ClusterStore.class, manifest, former -> refusals.requireNoFormerMembers(former)
+                .then(copy.apply(List.of(new ClusterJobExport(jobsOf(former), app, time))))
+                .delayUntil(record -> refusals.requireNoFormerMembers(former))
+                .delayUntil(record -> former.list()
+                        // Otherwise the cluster was on another server, and the warning is due.
+                        .filter(members -> members.version() > 0)
+                        .flatMap(members -> forgetCluster(manifest, target))));
+    }
+
+    /** Members would warn that the jobs have stayed behind, and create delivered reminders again. */
+    private Mono<Void> forgetCluster(ComponentManifest former, @Nullable State target) {
+        Function<State, Mono<Void>> forget =
+                state -> SchedulerMoves.forgetCluster(former.type(), state.ofActors(), app);
+        return plan.keptStore().isEmpty()
+                ? Mono.justOrEmpty(target).flatMap(forget)
+                : components.withFirstState(plan.keptStore(), forget);
     }
 
     private JobStore jobsOf(ClusterStore store) {
         return store.jobs(app.namespaceOrDefault(), app.appId());
     }
 
-    private Mono<MoveRecord> copy(State from, State target, StateKeys keys, List<JobExport> formerJobs) {
-        StateCopy state = new StateCopy(from.store(), source.file() != null, target.store(), keys, time);
-        IndexCopy index = new IndexCopy(from.store(), target.store());
-        JobCopy jobs = new JobCopy(formerJobs, new JobImport(jobsOf(cluster), app), keys);
-        Mono<Boolean> isUsed = source.file() == null ? running.answersProbe(from.store()) : Mono.just(false);
-        return state.versions(counts).flatMap(survey -> refuseIf(isUsed, this::formerInstanceRuns)
-                .then(begin())
-                .flatMap(record -> marks(target, keys, state, jobs).flatMap(marks -> {
-                    CopyContext copying = new CopyContext(
-                            keys,
-                            new ExistingData(target.store(), keys.marks(), marks),
-                            last.mayHaveCopies(),
-                            lock,
-                            counts,
-                            time);
-                    String fingerprint = survey.fingerprint();
-                    return deleteOutdated(fingerprint, copying, state, index, jobs)
-                            .then(records.write(record.copying(fingerprint, marks)))
-                            .delayUntil(written -> Flux.concat(
-                                    state.copy(copying),
-                                    index.copy(copying),
-                                    jobs.copy(copying),
-                                    SchedulerMoves.copyRecord(from.ofActors(), target.ofActors(), app),
-                                    refuseIf(state.differsFrom(survey), this::sourceHasChanged)));
-                })));
+    private JobCopy jobCopy(List<JobExport> sources) {
+        return new JobCopy(sources, new JobImport(jobsOf(cluster), app), new StateKeys(app, app.appId()));
     }
 
-    /** Keeps members away from now on. */
-    private Mono<MoveRecord> begin() {
-        return records.write(last.moving(source.name())).delayUntil(record -> running.hasMembers(cluster)
-                .filter(Boolean::booleanValue)
-                .flatMap(found -> records.write(last).then(Mono.error(membersRun()))));
+    private Mono<MoveRecord> copyJobs(List<JobExport> ofCluster, Marks marks) {
+        JobCopy jobs = jobCopy(ofCluster);
+        return begin(marks, jobs.existing())
+                .map(existing -> context(jobs.keys(), existing))
+                .flatMap(context -> (last.mayHaveCopies() ? jobs.undo(context) : Mono.<Void>empty())
+                        .then(recordCopying("", context))
+                        .delayUntil(record -> jobs.copy(context)));
     }
 
-    private Mono<Long> marks(State target, StateKeys keys, StateCopy state, JobCopy jobs) {
-        return last.mayHaveCopies()
-                ? Mono.just(last.existing())
-                : new ExistingData(target.store(), keys.marks(), 0)
-                        .mark(state.existing().concatWith(jobs.existing()));
+    private Mono<MoveRecord> copyAll(State from, State target, List<JobExport> ofCluster, StateMarks marks) {
+        JobExport local = Objects.requireNonNull(
+                LocalJobScheduler.of(from.ofActors(), app, time).extension(JobExport.class));
+        Copies copies = new Copies(
+                new StateCopy(from.store(), source.file() != null, target.store(), marks.names(), time),
+                new IndexCopy(from.store(), target.store()),
+                jobCopy(Stream.concat(Stream.of(local), ofCluster.stream()).toList()));
+        return copies.state()
+                .versions(counts)
+                .delayUntil(versions -> refusals.requireUnused(from.store()))
+                .zipWhen(versions -> begin(marks, copies.existing()))
+                .flatMap(begun -> copy(copies, begun.getT1(), context(marks.names(), begun.getT2())))
+                .delayUntil(record -> SchedulerMoves.copyRecord(from.ofActors(), target.ofActors(), app));
     }
 
-    private Mono<Void> deleteOutdated(
-            String fingerprint, CopyContext copying, StateCopy state, IndexCopy index, JobCopy jobs) {
+    private Mono<MoveRecord> copy(Copies copies, KeyVersions versions, CopyContext context) {
+        String fingerprint = versions.fingerprint();
+        return deleteOutdated(copies, fingerprint, context)
+                .then(recordCopying(fingerprint, context))
+                .delayUntil(record -> copies.copy(context))
+                .delayUntil(record -> refusals.requireUnchanged(copies.state(), versions));
+    }
+
+    /**
+     * Keeps members away from now on.
+     *
+     * @param names of what the cluster has; not read if an earlier attempt has marked them
+     */
+    private Mono<ExistingData> begin(Marks marks, Flux<String> names) {
+        Mono<Void> noMembers = refusals.requireNoMembers(cluster)
+                .onErrorResume(
+                        MoveException.class, refusal -> records.write(last).then(Mono.error(refusal)));
+        return records.write(last.moving(source.name()))
+                .then(noMembers)
+                .then(Mono.defer(() -> last.mayHaveCopies() ? Mono.just(last.existing()) : marks.replaceAll(names)))
+                .map(count -> new ExistingData(marks, count));
+    }
+
+    private CopyContext context(StateKeys keys, ExistingData existing) {
+        return new CopyContext(keys, existing, last.mayHaveCopies(), lock, counts, time);
+    }
+
+    private Mono<MoveRecord> recordCopying(String fingerprint, CopyContext context) {
+        return records.write(last.moving(source.name())
+                .copying(fingerprint, context.existing().count()));
+    }
+
+    private Mono<Void> deleteOutdated(Copies copies, String fingerprint, CopyContext context) {
         if (!last.mayHaveCopies()) {
             return Mono.empty();
         }
         if (fingerprint.equals(last.fingerprint())) {
-            return state.undoExpiring(copying);
+            // The fingerprint does not cover the jobs of a former cluster.
+            Mono<Void> ofJobs =
+                    source.cluster() == null ? Mono.empty() : copies.jobs().undo(context);
+            return copies.state().undoExpiring(context).then(ofJobs);
         }
         LOG.info("The data in {} has changed since the last attempt, whose copies are deleted first", source.name());
-        return Flux.concat(state.undo(copying), index.undo(copying), jobs.undo(copying))
-                .then();
+        return copies.undo(context);
     }
 
-    private Mono<Void> finish(MoveRecord record) {
+    /** The marks go last: without them, an attempt that resumes would take the cluster's own data for copies. */
+    private Mono<Void> end(MoveRecord record, Marks marks) {
+        return copyEventsAndComplete(record).then(marks.removeAll().onErrorComplete());
+    }
+
+    private Mono<Void> copyEventsAndComplete(MoveRecord record) {
         FormerBrokers brokers = new FormerBrokers(plan, app, components);
         boolean isResumed = last.mayHaveCopies();
         return brokers.fileWithMessages()
@@ -210,50 +269,5 @@ final class MoveAttempt {
                     source.name(),
                     skipped);
         }
-    }
-
-    private Mono<Void> requireClosedFile() {
-        MoveSource.File file = source.file();
-        return file == null ? Mono.empty() : refuseIf(file.isOpen(), this::formerInstanceRuns);
-    }
-
-    /** An instance shows itself in its store for actors and jobs, which need not be the one that moves. */
-    private Mono<Void> requireUnusedKeptStore() {
-        return plan.keptStore().isEmpty() || source.file() != null
-                ? Mono.empty()
-                : refuseIf(
-                        components.withFirst(StateStore.class, plan.keptStore(), running::answersProbe),
-                        this::formerInstanceRuns);
-    }
-
-    private Mono<Void> requireNoFormerMembers() {
-        ComponentManifest former = source.cluster();
-        return former == null
-                ? Mono.empty()
-                : refuseIf(components.with(ClusterStore.class, former, running::hasMembers), this::formerInstanceRuns);
-    }
-
-    private static Mono<Void> refuseIf(Mono<Boolean> condition, Supplier<MoveException> refusal) {
-        return condition.flatMap(holds -> holds ? Mono.error(refusal) : Mono.empty());
-    }
-
-    private MoveException formerInstanceRuns() {
-        return new MoveException(
-                "The former instance, or another program, is still using " + source.name()
-                        + ". What it writes after the move would be lost.",
-                "Stop it, and start again.");
-    }
-
-    private MoveException sourceHasChanged() {
-        return new MoveException(
-                "The data in " + source.name()
-                        + " has changed during the move, so a former instance is still using it.",
-                "Stop it, and start again.");
-    }
-
-    private static MoveException membersRun() {
-        return new MoveException(
-                "Instances of this application are running in the cluster, and would work on a part of the data during the move.",
-                "Stop all of them, and start again.");
     }
 }

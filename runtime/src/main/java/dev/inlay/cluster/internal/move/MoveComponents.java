@@ -38,7 +38,13 @@ record MoveComponents(Function<List<ComponentManifest>, ComponentRegistry> regis
     }
 
     <T> Mono<T> withState(ComponentManifest manifest, Function<State, Mono<T>> work) {
-        return open(List.of(manifest), registry -> {
+        return withFirstState(List.of(manifest), work);
+    }
+
+    /** @param manifests the state store, followed by those that it needs */
+    <T> Mono<T> withFirstState(List<ComponentManifest> manifests, Function<State, Mono<T>> work) {
+        ComponentManifest manifest = manifests.get(0);
+        return open(manifests, registry -> {
             ComponentHandle<StateStore> handle = handle(registry, StateStore.class, manifest);
             ActorStore ofActors = new ActorStore(registry, manifest.name());
             return handle.whenReady()

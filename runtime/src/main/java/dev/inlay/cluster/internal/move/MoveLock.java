@@ -7,7 +7,10 @@ import java.util.UUID;
 import reactor.core.publisher.Flux;
 import reactor.core.publisher.Mono;
 
-/** Lets one of the instances that start together move the data. Thread-safe. */
+/**
+ * Lets one of the instances that start together move the data. It renews the lock itself, because the lock client needs the components of a
+ * started runtime. Thread-safe.
+ */
 final class MoveLock {
 
     /** Another instance may have taken over. */

@@ -6,7 +6,7 @@ import java.time.Instant;
  * What a cluster knows about the move of one application.
  *
  * @param source for messages
- * @param fingerprint of the source's state when the copying began
+ * @param fingerprint of the source's state when the copying began; empty if the state does not move
  * @param existing the number of marks of {@link ExistingData}; negative until all are written
  * @param ended in milliseconds since 1970, rounded up; 0 until then
  * @param eventFile the version of the file whose events are copied; 0 if no file had any

@@ -10,6 +10,7 @@ import reactor.core.publisher.Mono;
  *
  * @param name for messages
  * @param state null if the state stays where it is
+ * @param replacedState the default store, if a configured one elsewhere replaces it, so that it must be empty; otherwise null
  * @param cluster where a former cluster would have its members and jobs; null if there cannot have been one
  * @param broker one on a server, which implements {@link dev.inlay.pubsub.internal.BacklogSource}; null for none
  * @param events null if the events stay where they are
@@ -18,6 +19,7 @@ import reactor.core.publisher.Mono;
 public record MoveSource(
         String name,
         @Nullable ComponentManifest state,
+        @Nullable ComponentManifest replacedState,
         @Nullable ComponentManifest cluster,
         @Nullable ComponentManifest broker,
         @Nullable EventFile events,

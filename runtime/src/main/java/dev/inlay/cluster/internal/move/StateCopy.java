@@ -127,8 +127,8 @@ record StateCopy(StateStore source, boolean isFile, StateStore target, StateKeys
     }
 
     private Mono<Void> insertMissing(List<Entry> batch) {
-        return Mono.defer(() -> ExistingData.present(
-                        target, batch.stream().map(Entry::key).toList()))
+        return Mono.defer(() ->
+                        StateKeys.present(target, batch.stream().map(Entry::key).toList()))
                 .flatMap(present -> insert(batch, present));
     }
 

@@ -5,11 +5,15 @@ import dev.inlay.component.AppIdentity;
 import dev.inlay.internal.actor.InternalActorTypes;
 import dev.inlay.state.ActorStateAccess;
 import dev.inlay.state.StateStore;
+import dev.inlay.state.StoreGet;
 import dev.inlay.state.internal.ScannedStore;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Set;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 import reactor.core.publisher.Flux;
+import reactor.core.publisher.Mono;
 
 /**
  * The keys of one application in a state store, which it may share with others.
@@ -46,6 +50,20 @@ record StateKeys(AppIdentity app, @Nullable String owner) {
                 .filter(key -> key.startsWith(start));
     }
 
+    /** Those of the keys that have a value. Fails if one cannot be read. */
+    static Mono<Set<String>> present(StateStore store, List<String> keys) {
+        return store.bulkGet(keys.stream().map(StoreGet::new).toList(), 1)
+                .<String>handle((result, sink) -> {
+                    Throwable error = result.error();
+                    if (error == null) {
+                        sink.next(result.key());
+                    } else {
+                        sink.error(error);
+                    }
+                })
+                .collect(HashSet::new, Set::add);
+    }
+
     /** Whether a key is copied as it is. The others describe a process, or have another form in a cluster. */
     boolean isData(String key) {
         return !ActorStateAccess.isFence(key)
@@ -77,7 +95,7 @@ record StateKeys(AppIdentity app, @Nullable String owner) {
         return actor(InternalActorTypes.PREFIX + app.namespaceOrDefault() + "." + app.appId() + ".workflow", id);
     }
 
-    /** What the keys of the marks of {@link ExistingData} begin with. */
+    /** What the keys of {@link StateMarks} begin with. */
     String marks() {
         return prefix() + InternalActorTypes.PREFIX + "move" + SEPARATOR;
     }

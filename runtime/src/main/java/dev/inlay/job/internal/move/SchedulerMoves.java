@@ -8,7 +8,6 @@ import dev.inlay.scheduler.JobScheduler;
 import dev.inlay.state.ActorStore;
 import dev.inlay.time.TimeSource;
 import java.nio.file.Path;
-import java.util.List;
 import org.jspecify.annotations.Nullable;
 import reactor.core.publisher.Mono;
 
@@ -60,18 +59,24 @@ public final class SchedulerMoves {
         return new ApplicationScheduler(scheduler, mover, time);
     }
 
-    /**
-     * Tells the state store of a cluster what the former store knew about jobs in other schedulers, unless it has a record of its own. The
-     * jobs of a former cluster must have been copied.
-     */
+    /** Tells the state store of a cluster what the former store knew about jobs in other schedulers, unless it has a record of its own. */
     public static Mono<Void> copyRecord(ActorStore former, ActorStore store, AppIdentity app) {
         return new JobRecordStore(former, app)
                 .read()
-                .map(record -> {
-                    SchedulerLocation other = record.scheduler();
-                    return new JobRecord(other == null || other.inCluster() ? null : other, record.epoch(), List.of());
-                })
+                .map(record -> record.without(user -> true))
                 .flatMap(copy -> new JobRecordStore(store, app).update(own -> own.equals(JobRecord.EMPTY) ? copy : own))
+                .then();
+    }
+
+    /**
+     * Records that the jobs of a former cluster have been copied.
+     *
+     * @param type that of its store, such as {@code cluster.redis}
+     */
+    public static Mono<Void> forgetCluster(String type, ActorStore store, AppIdentity app) {
+        SchedulerLocation former = SchedulerLocation.ofCluster(type.substring(type.indexOf('.') + 1));
+        return new JobRecordStore(store, app)
+                .update(record -> former.equals(record.scheduler()) ? record.withScheduler(null) : record)
                 .then();
     }
 }

@@ -134,7 +134,6 @@ class ClusterSettingsTests {
         assertRefused(application("inlay.cluster.move-from=file"), "Only a member moves data");
         assertRefused(fromFile.withPropertyValues("inlay.cluster.member=false"), "Only a member moves data");
         assertRefused(fromFile.withPropertyValues(configured), "the component 'statestore' replaces that store");
-        assertRefused(fromRedis.withPropertyValues(configured), "the component 'statestore' replaces that store");
         assertRefused(fromRedis.withPropertyValues("inlay.state.metadata.keyPrefix=none"), "cannot be told from");
         assertRefused(
                 fromRedis.withPropertyValues("inlay.cluster.store=redis"),

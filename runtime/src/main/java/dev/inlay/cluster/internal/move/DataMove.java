@@ -135,21 +135,24 @@ public final class DataMove {
         if (last.phase() == Phase.MOVED) {
             work = moveEventsOfFile(Objects.requireNonNull(events), records, lock, last);
         } else if (source.isMissing()) {
-            return leaveToOwner(source.name(), "Start where that file is, or name it in inlay.state.path.");
+            return leaveToOwner(source.name(), "Start where that file is, or name it in inlay.state.path.", last);
         } else if (events != null && events.changed() == null && (source.isOnlyEventFile() || last.eventFile() != 0)) {
-            return leaveToOwner(events.name(), "Start where that file is.");
+            return leaveToOwner(events.name(), "Start where that file is.", last);
         } else {
             work = new MoveAttempt(plan, app, cluster, components, records, lock, last, time).run();
         }
         return work.onErrorMap(DataMove::isUnexplained, this::explained).thenReturn(true);
     }
 
-    private Mono<Boolean> leaveToOwner(String file, String cure) {
+    private Mono<Boolean> leaveToOwner(String file, String cure, MoveRecord last) {
+        String advice = last.phase() == Phase.MOVING
+                ? " An earlier attempt has copied only a part of it, and the log of that instance says why."
+                : " If there is nothing to move, remove inlay.cluster.move-from.";
         return POLL_INTERVAL.multipliedBy(idlePolls.incrementAndGet()).compareTo(plan.patience()) < 0
                 ? Mono.empty()
                 : Mono.error(new MoveException(
                         "This instance does not have " + file + ", and no other instance is moving it.",
-                        cure + " If there is nothing to move, remove inlay.cluster.move-from."));
+                        cure + advice));
     }
 
     /** Members are running, so an event that one has handled before a crash of this instance is copied again. */

@@ -88,8 +88,7 @@ class RunCodecTests {
 
         assertThat(replaying(2, STRICT).<Object>decode(json.getBytes(UTF_8), type))
                 .hasToString(ofCurrent);
-        assertThat(journal.notes().getValuesList().contains("needs_executor_2"))
-                .isEqualTo(!ofFirst.equals(ofCurrent));
+        assertThat(journal.notes().getValuesList().contains("needs_executor_2")).isEqualTo(!ofFirst.equals(ofCurrent));
     }
 
     @ParameterizedTest

@@ -20,6 +20,7 @@ import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.UUID;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Compares two values by their contents, so that their classes need no {@code equals}. A difference has paths and types, and never data. */
@@ -50,6 +51,29 @@ public final class ValueComparison {
     /** Whether code could tell two readings of one document apart, if only by the order of a set. */
     public static boolean differ(@Nullable Object one, @Nullable Object other) {
         return new ValueComparison(null).compare(one, other) != null;
+    }
+
+    /** Whether a copy of the value serves as well as the value. False if that is not certain. */
+    public static boolean isImmutable(@Nullable Object value) {
+        return value == null || isImmutable(value.getClass(), 0);
+    }
+
+    /** @param depth ends the search in a record that contains its own type */
+    private static boolean isImmutable(Class<?> type, int depth) {
+        if (type.isArray()) {
+            return false;
+        } else if (type.isRecord()) {
+            return depth < 4
+                    && Stream.of(type.getRecordComponents()).allMatch(part -> isImmutable(part.getType(), depth + 1));
+        }
+        return type.isPrimitive()
+                || Enum.class.isAssignableFrom(type)
+                || type == String.class
+                || type == Boolean.class
+                || type == UUID.class
+                || (Number.class.isAssignableFrom(type) && type.getPackageName().equals("java.lang"))
+                || type.getPackageName().equals("java.math")
+                || type.getPackageName().equals("java.time");
     }
 
     static boolean isOfJdk(Class<?> type) {

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.inlay.workflow.Signal;
 import dev.inlay.workflow.Task;
 import dev.inlay.workflow.Workflow;
+import dev.inlay.workflow.WorkflowCancellation;
 import dev.inlay.workflow.WorkflowContext;
 import dev.inlay.workflow.WorkflowFailure;
 import dev.inlay.workflow.WorkflowStatus;
@@ -281,6 +282,44 @@ class WorkflowHandlerTests {
         beans.executor = ExecutorSettings.UNSET;
         lab.killAll();
         assertThat(beans.result("w")).isEqualTo("pay");
+    }
+
+    @Test
+    void aRunThatHasSharedAMonitorWithASignalGoesOnUnderStrictRuns() {
+        start(false, false, run -> {
+            run.onSignal = item -> {
+                synchronized (run) {
+                    run.total++;
+                }
+            };
+            synchronized (run) {
+                run.next();
+            }
+            return run.next() + run.total;
+        });
+        beans.signal("w", "a");
+        beans.executor = new ExecutorSettings(true, true);
+        lab.killAll();
+        beans.signal("w", "b");
+
+        assertThat(beans.result("w")).isEqualTo("b2");
+    }
+
+    @Test
+    void aHandlerKeepsOthersWaitingAfterACaughtCancellation() {
+        start(true, false, run -> {
+            run.onSignal = item -> run.total += run.price(item);
+            try {
+                return run.totalOf(2);
+            } catch (WorkflowCancellation ignored) {
+                return run.totalOf(2);
+            }
+        });
+        beans.signal("w", "100");
+        beans.cancel("w");
+        beans.signal("w", "20");
+
+        assertThat(beans.result("w")).isEqualTo("120");
     }
 
     @Test

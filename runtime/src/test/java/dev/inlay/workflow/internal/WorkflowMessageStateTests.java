@@ -175,12 +175,16 @@ class WorkflowMessageStateTests {
             assertThat(beans.calls).containsExactly("tea cup");
             return;
         }
-        assertThatThrownBy(() -> beans.signal("w", "tea")).hasMessageContaining("is about to end");
+        if (isStrict) {
+            assertThatThrownBy(() -> beans.signal("w", "tea")).hasMessageContaining("is about to end");
+        } else {
+            beans.signal("w", "tea");
+        }
         assertThatThrownBy(() -> beans.update("w", "1", "cup")).hasMessageContaining("has ended");
         beans.lab.killAll();
         beans.result("w");
         assertThat(beans.query(beans.client().query(Script.class, "w", Script::items)))
-                .isEmpty();
+                .isEqualTo(isStrict ? List.of() : List.of("tea"));
     }
 
     @Test

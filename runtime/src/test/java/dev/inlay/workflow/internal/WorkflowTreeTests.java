@@ -4,11 +4,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.inlay.protocol.internal.workflow.RerunWorkflowFromEventRequest;
+import dev.inlay.workflow.ChildWorkflowFailure;
 import dev.inlay.workflow.StartOptions;
 import dev.inlay.workflow.Task;
 import dev.inlay.workflow.WorkflowStatus;
 import dev.inlay.workflow.internal.BeanLab.Script;
 import dev.inlay.workflow.internal.BeanLab.Scripted;
+import dev.inlay.workflow.internal.core.Lineages;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -171,6 +173,28 @@ class WorkflowTreeTests {
         assertThat(beans.calls).filteredOn("charge"::equals).hasSize(2);
         beans.send(beans.client().purge("w"));
         assertThat(List.of("w:0000", "w:2:0000", "payment", "label")).allMatch(id -> beans.info(id) == null);
+    }
+
+    @Test
+    void aRunThatDaprsApiHasStartedListsItsChildrenButNotARefusedOne() {
+        beans.deploy(run -> {
+            if (!run.input.equals("first")) {
+                return "";
+            }
+            child(run, "own", "");
+            try {
+                return child(run, "foreign", "");
+            } catch (ChildWorkflowFailure refused) {
+                return run.flow.continueAsNew("second");
+            }
+        });
+        beans.start("foreign", "");
+        lab.start("Script", "w", "\"first\"");
+        lab.end("w");
+
+        assertThat(Lineages.formerChildren(lab.result(lab.client().read("w")).run()))
+                .containsExactly(new Lineages.Child("", "own"));
+        assertThat(lab.result(lab.client().purge("w", true, false))).isEqualTo(2);
     }
 
     @Test

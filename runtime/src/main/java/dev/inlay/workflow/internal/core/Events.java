@@ -103,6 +103,12 @@ public final class Events {
                 && !raised.getEventRaised().getName().startsWith(RESERVED_PREFIX);
     }
 
+    /** Whether the event says that a child was not started. */
+    static boolean refusesChild(HistoryEvent event) {
+        String type = event.getChildWorkflowInstanceFailed().getFailureDetails().getErrorType();
+        return type.equals(CHILD_NOT_STARTED) || type.equals(DENIED);
+    }
+
     /** By which a workflow recognizes a raised event that its sender repeats. */
     public static long fingerprint(HistoryEvent raised) {
         return RaisedEvents.fingerprint(raised);

@@ -1,6 +1,5 @@
 package dev.inlay.workflow.internal.core;
 
-import dev.inlay.protocol.internal.workflow.ChildWorkflowInstanceFailedEvent;
 import dev.inlay.protocol.internal.workflow.ExecutionStalledEvent;
 import dev.inlay.protocol.internal.workflow.HistoryEvent;
 import dev.inlay.protocol.internal.workflow.OrchestrationStatus;
@@ -95,10 +94,8 @@ public final class History {
                 return addNotes(event.getWorkflowStarted().getInlayNotes());
             }
             case CHILDWORKFLOWINSTANCEFAILED -> {
-                ChildWorkflowInstanceFailedEvent failed = event.getChildWorkflowInstanceFailed();
-                String type = failed.getFailureDetails().getErrorType();
-                if (type.equals(Events.CHILD_NOT_STARTED) || type.equals(Events.DENIED)) {
-                    refusedChildren.add(failed.getTaskScheduledId());
+                if (Events.refusesChild(event)) {
+                    refusedChildren.add(event.getChildWorkflowInstanceFailed().getTaskScheduledId());
                 }
             }
             case TIMERCREATED -> addTimeout(event);

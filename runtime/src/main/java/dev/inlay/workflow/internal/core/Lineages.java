@@ -11,6 +11,8 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
+import java.util.stream.Collectors;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
 
@@ -54,17 +56,29 @@ public final class Lineages {
                 .build();
     }
 
-    /** For the run that follows one with these events. */
-    static Lineage.Builder after(Run run, List<HistoryEvent> events) {
+    /** For the run that follows one with this history. */
+    static Lineage.Builder after(Run run, History history) {
+        return after(run, history, List.of());
+    }
+
+    /** Leaves out an id that another application may have given to another workflow, because daprd purges without comparing the parent. */
+    private static Lineage.Builder after(Run run, History history, List<HistoryEvent> lastStep) {
+        Set<Integer> refused = lastStep.stream()
+                .filter(Events::refusesChild)
+                .map(event -> event.getChildWorkflowInstanceFailed().getTaskScheduledId())
+                .collect(Collectors.toSet());
         List<FormerChildren> all = new ArrayList<>(run.start().getInlayLineage().getFormerChildrenList());
         Map<String, FormerChildren.Builder> generated = new LinkedHashMap<>();
-        for (HistoryEvent task : events) {
-            if (task.hasChildWorkflowInstanceCreated()) {
+        for (HistoryEvent task : history.events()) {
+            if (task.hasChildWorkflowInstanceCreated()
+                    && !history.isRefusedChild(task.getEventId())
+                    && !refused.contains(task.getEventId())) {
                 Child child = Child.of(task);
                 FormerChildren.Builder entry = FormerChildren.newBuilder().setAppId(child.appId());
                 if (child.id().equals(ChildIds.of(run.instanceId(), run.generation(), task.getEventId()))) {
                     generated.computeIfAbsent(child.appId(), absent -> entry).addTaskIds(task.getEventId());
-                } else {
+                } else if (child.appId().isEmpty()
+                        || !task.getChildWorkflowInstanceCreated().getInlayNeedsNewId()) {
                     all.add(entry.setChosenId(child.id()).build());
                 }
             }
@@ -109,18 +123,36 @@ public final class Lineages {
         Run run = last.run();
         List<OpenChild> open = new ArrayList<>(run.start().getInlayLineage().getOpenChildrenList());
         past.openTasks()
-                .filter(HistoryEvent::hasChildWorkflowInstanceCreated)
+                .filter(task -> task.hasChildWorkflowInstanceCreated()
+                        && Child.of(task).appId().isEmpty())
                 .filter(SideEffectPlanner.unresolvedBy(last.added().stream()))
                 .forEach(task -> open.add(OpenChild.newBuilder()
-                        .setAppId(Child.of(task).appId())
                         .setInstanceId(Child.of(task).id())
                         .setTaskId(task.getEventId())
                         .setParentExecutionId(run.executionId())
                         .build()));
-        return after(run, past.events())
+        return after(run, past, last.added())
+                .setRoot(rootAfterContinuation(run))
                 .clearOpenChildren()
                 .addAllOpenChildren(open.subList(Math.max(0, open.size() - MAX_OPEN), open.size()))
                 .build();
+    }
+
+    /** Only its first continue-as-new shows that a class runs a workflow which another client has started. */
+    private static String rootAfterContinuation(Run run) {
+        return isKept(run) || run.start().hasParentInstance() ? rootOf(run) : run.firstExecutionId();
+    }
+
+    /** A rerun copies the start of its source, but is the root of another tree. */
+    static HistoryEvent ofRerun(Run source, HistoryEvent start, String newId) {
+        if (!isKept(source)) {
+            return start;
+        }
+        HistoryEvent.Builder own = start.toBuilder();
+        own.getExecutionStartedBuilder()
+                .setInlayLineage(Lineage.newBuilder()
+                        .setRoot(Events.executionId(Actions.derived(newId, source, "rerun/" + newId))));
+        return own.build();
     }
 
     /** A child that replaces its predecessor from the same tree takes over the children of that one. */
@@ -132,7 +164,7 @@ public final class Lineages {
         }
         HistoryEvent.Builder heir = start.toBuilder();
         heir.getExecutionStartedBuilder()
-                .setInlayLineage(after(run, ended.history().events()).setRetries(given.getRetries()));
+                .setInlayLineage(after(run, ended.history()).setRetries(given.getRetries()));
         return heir.build();
     }
 

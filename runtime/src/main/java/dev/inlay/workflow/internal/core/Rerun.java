@@ -54,6 +54,8 @@ public final class Rerun {
             }
             if (Events.isTask(event)) {
                 open.put(event.getEventId(), event);
+            } else if (event.hasExecutionStarted()) {
+                fork.addHistory(Lineages.ofRerun(run, event, request.getNewInstanceID()));
             } else {
                 fork.addHistory(withUuidsBefore(place, event));
             }

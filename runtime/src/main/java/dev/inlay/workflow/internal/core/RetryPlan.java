@@ -187,15 +187,7 @@ public final class RetryPlan {
 
     /** Whether a workflow that begins anew in the place of this one would repeat steps. */
     public static boolean hasSteps(Instance ended) {
-        return ended.generation() > 1
-                || ended.history().events().stream()
-                        .anyMatch(event -> event.hasChildWorkflowInstanceCreated()
-                                || (event.hasTaskCompleted()
-                                        && isWork(Objects.requireNonNullElse(
-                                                ended.history()
-                                                        .task(event.getTaskCompleted()
-                                                                .getTaskScheduledId()),
-                                                event))));
+        return ended.generation() > 1 || Events.any(ended.history().events(), RetryPlan::isWork);
     }
 
     public Commit commit(Instant now) {
@@ -255,7 +247,7 @@ public final class RetryPlan {
             int retries = resumption == null
                     ? run.start().getInlayLineage().getRetries() + 1
                     : resumption.getInlayLineage().getRetries();
-            start.setInlayLineage(Lineages.after(run, failed.history().events()).setRetries(retries));
+            start.setInlayLineage(Lineages.after(run, failed.history()).setRetries(retries));
         }
         if (resumption != null) {
             start.setParentInstance(resumption.getParentInstance());

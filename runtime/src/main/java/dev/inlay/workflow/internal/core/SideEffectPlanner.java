@@ -159,9 +159,7 @@ public final class SideEffectPlanner {
         HistoryEvent.Builder task =
                 HistoryEvent.newBuilder().setEventId(child.getTaskId()).setTimestamp(end.getTimestamp());
         task.getChildWorkflowInstanceCreatedBuilder().setInstanceId(child.getInstanceId());
-        if (!child.getAppId().isEmpty()) {
-            task.getRouterBuilder().setTargetAppID(child.getAppId());
-        }
+
         return new SideEffect(kind, new Run(last.instanceId(), 0, earlier.build()), task.build());
     }
 }

@@ -374,7 +374,7 @@ public final class Step {
                 action,
                 notes,
                 ended.run(),
-                Lineages.isKept(ended.run()) ? Lineages.afterContinuation(ended, past) : null,
+                notes.hasRunCall() ? Lineages.afterContinuation(ended, past) : null,
                 rules.appId(),
                 now);
         List<HistoryEvent> events = new ArrayList<>(List.of(start));

@@ -163,6 +163,7 @@ final class CallSites {
             Set<Call> cleanup = new HashSet<>();
             Set<Call> beforeCleanup = new HashSet<>();
             Set<Call> covered = new HashSet<>();
+            Set<Call> withResource = new HashSet<>();
             tryCatchBlocks.stream()
                     .collect(Collectors.groupingBy(range -> range.handler))
                     .values()
@@ -174,9 +175,10 @@ final class CallSites {
                         List<Call> inFinally = first.type == null ? copiesOfFinally(ranges, inTry) : List.of();
                         covered.addAll(inTry);
                         cleanup.addAll(inFinally);
-                        if (!inFinally.isEmpty()
-                                || (!resources.isEmpty() && "java/lang/Throwable".equals(first.type))) {
+                        if (!inFinally.isEmpty()) {
                             beforeCleanup.addAll(inTry);
+                        } else if (!resources.isEmpty() && "java/lang/Throwable".equals(first.type)) {
+                            withResource.addAll(inTry);
                         }
                     });
             for (Call call : calls) {
@@ -185,8 +187,10 @@ final class CallSites {
                                 call.offset(),
                                 covered.contains(call) ? ResultUse.OTHER : ResultUse.of(call.instruction(), this),
                                 cleanup.contains(call) || resources.contains(targetOf(call)),
-                                beforeCleanup.contains(call),
-                                call.key().line() == NO_LINE && resources.isEmpty(),
+                                beforeCleanup.contains(call) || withResource.contains(call),
+                                call.key().line() == NO_LINE
+                                        && !resources.contains(targetOf(call))
+                                        && (cleanup.contains(call) || !withResource.contains(call)),
                                 catchesAround(call)));
             }
         }

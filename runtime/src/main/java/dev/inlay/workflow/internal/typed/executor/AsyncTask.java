@@ -22,8 +22,7 @@ final class AsyncTask<T extends @Nullable Object> extends Joinable<T> {
     private @Nullable Object value;
     private boolean isRead;
 
-    /** Whether the run is known to rely on getting the same object again. */
-    private boolean isShared;
+    private boolean isTailCall;
 
     /** What the function has thrown before it has waited. */
     private @Nullable Exception earlyFailure;
@@ -87,6 +86,7 @@ final class AsyncTask<T extends @Nullable Object> extends Joinable<T> {
         }
         Branch.TailCall tail = branch.tailCalls.remove(0);
         if (use != ResultUse.DISCARDED) {
+            isTailCall = true;
             reader = use == ResultUse.UNWRAPPED ? tail.reader() : tail.reader().andThen(tail.signature()::wrap);
         }
         Outcome result = tail.call().outcome();
@@ -147,8 +147,8 @@ final class AsyncTask<T extends @Nullable Object> extends Joinable<T> {
         if (!isRead || !parts.version().isThird()) {
             value = reader.apply(json);
             isRead = true;
-        } else if (!isShared && ValueComparison.differ(value, reader.apply(json))) {
-            isShared = parts.version().usesThird();
+        } else if (isTailCall && !ValueComparison.isImmutable(value)) {
+            parts.version().usesThird();
         }
         return value;
     }

@@ -139,7 +139,6 @@ final class Branches {
     /** The workflow is cancelled or has timed out. */
     void overtakeBacklog() {
         overtaken = backlog.size();
-        exclusion.release();
     }
 
     /** Whether a branch waits for a condition, which a message may fulfil. */
@@ -152,7 +151,10 @@ final class Branches {
         checkLocks();
         running.add(branch);
         Objects.requireNonNull(branch.parent).children.add(branch);
-        if (version.startsThreadForEachBranch() || waitingCode.contains(branch.code)) {
+        // A replay can hold a lock from before that setting, which would block another thread.
+        boolean isIsolated =
+                version.startsThreadForEachBranch() && (workflow == null || HeldLocks.of(workflow) == null);
+        if (isIsolated || waitingCode.contains(branch.code)) {
             Coroutine coroutine = new Coroutine(abort, exit);
             branch.coroutine = coroutine;
             switchTo(branch, () -> coroutine.start(threads, body));

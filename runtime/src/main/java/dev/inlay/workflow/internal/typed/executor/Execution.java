@@ -147,7 +147,11 @@ final class Execution implements Interpreter.Engine {
             } catch (Branches.Restart again) {
                 // The catalog or the corrections now say what to do differently.
             } catch (Messages.Rejection update) {
-                Objects.requireNonNull(current).added().corrections().rejected().put(update.place, update.reply);
+                Objects.requireNonNull(current)
+                        .added()
+                        .corrections()
+                        .rejected()
+                        .put(update.reply.getId(), update.reply);
             }
         }
     }

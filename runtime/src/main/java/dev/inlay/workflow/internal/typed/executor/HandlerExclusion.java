@@ -20,7 +20,7 @@ final class HandlerExclusion {
     /** The branch begins or goes on. */
     void enter(Branch branch) {
         Branch handler = branch.exclusiveHandler();
-        if (handler != null) {
+        if (handler != null && (holder == null || holder.hasEnded || !awaitsOwnCall(holder))) {
             holder = handler;
         }
     }
@@ -42,11 +42,6 @@ final class HandlerExclusion {
             checks.handlersOverlap();
         }
         return false;
-    }
-
-    /** The workflow is cancelled. Later senders must get their answers while the holder waits for its attempt to stop. */
-    void release() {
-        holder = null;
     }
 
     /** When no branch can go on. Earlier, the holder may be between a result and its use. Returns whether this has released the monitor. */

@@ -259,7 +259,8 @@ public final class Interpreter implements AutoCloseable, Branches.Receiver {
     public boolean isExclusive(HistoryEvent raised) {
         WorkflowClass.Handler handler =
                 type.handlerOfEvent(raised.getEventRaised().getName());
-        return handler != null && !handler.isConcurrent();
+        // Behind a cancellation, a sender must get its answer while the holder waits for its attempt to stop.
+        return handler != null && !handler.isConcurrent() && !cancellation.forbidsWork();
     }
 
     @Override

@@ -53,7 +53,9 @@ final class LateMessages {
 
         boolean hasSteps = parts.dispatcher().changes() != changes;
         boolean isInVain = isUnread && !hasSteps && !parts.journal().isReplaying();
-        if (isSignal && (isInVain || (isProtected && isForbidden && cancellation.wouldStop(branch)))) {
+        // Released code may signal a field that only a query reads, and a child whose signal is refused fails.
+        boolean isRefused = isSignal && isInVain && parts.checks().refusesUnreadSignal();
+        if (isRefused || (isProtected && isForbidden && cancellation.wouldStop(branch))) {
             refuseIfPossible(message);
         }
         if (isProtected && hasSteps) {

@@ -47,12 +47,11 @@ public final class Messages {
 
         private static final long serialVersionUID = 1;
 
-        final int place;
         final UpdateReply reply;
 
-        Rejection(int place, UpdateReply reply) {
+        Rejection(UpdateReply reply) {
             super(null, null, false, false);
-            this.place = place;
+
             this.reply = reply;
         }
     }
@@ -66,11 +65,11 @@ public final class Messages {
     private final Abort abort;
     private final RunParts parts;
     private final LateMessages late;
-    private final Map<Integer, UpdateReply> rejected;
+    private final Map<String, UpdateReply> rejected;
     private final Set<String> updateIds = new HashSet<>();
     private int nextPlace;
 
-    /** @param rejected what earlier tries of this step have found, by the places of the events */
+    /** @param rejected what earlier tries of this step have found, by the ids of the updates */
     Messages(
             Run run,
             RunParts parts,
@@ -78,7 +77,7 @@ public final class Messages {
             JsonCodec codec,
             WorkflowContracts contracts,
             Recording recording,
-            Map<Integer, UpdateReply> rejected) {
+            Map<String, UpdateReply> rejected) {
         this.run = run;
         this.parts = parts;
         this.late = late;
@@ -101,7 +100,7 @@ public final class Messages {
         if (isRepetition || recording.skippedEvents.contains(place)) {
             return;
         }
-        UpdateReply rejection = rejected.get(place);
+        UpdateReply rejection = rejected.get(updateId);
         WorkflowClass.Handler handler = type.handlerOfEvent(event.getName());
         if (rejection != null) {
             journal.notes().addSkippedEvents(place);
@@ -133,14 +132,12 @@ public final class Messages {
                 refuse(event, place, "does not fit the parameters of its method: " + e.getMessage());
                 return;
             }
-            if (!late.start(raised, handler, isOvertaken, () -> call(handler, workflow, arguments, updateId, place))) {
-                throw abort.raise(new Rejection(
-                        place,
-                        UpdateReply.newBuilder()
-                                .setId(updateId)
-                                .setErrorType(TOO_LATE)
-                                .setErrorMessage(Refusal.ENDED.ending())
-                                .build()));
+            if (!late.start(raised, handler, isOvertaken, () -> call(handler, workflow, arguments, updateId))) {
+                throw abort.raise(new Rejection(UpdateReply.newBuilder()
+                        .setId(updateId)
+                        .setErrorType(TOO_LATE)
+                        .setErrorMessage(Refusal.ENDED.ending())
+                        .build()));
             }
         }
     }
@@ -173,8 +170,7 @@ public final class Messages {
         reply(failure(event.getInlayCall().getUpdateId(), new IllegalArgumentException(text)));
     }
 
-    private void call(
-            WorkflowClass.Handler handler, Object workflow, @Nullable Object[] arguments, String updateId, int place) {
+    private void call(WorkflowClass.Handler handler, Object workflow, @Nullable Object[] arguments, String updateId) {
         Branch branch = parts.branches().current();
         try {
             String result = handler.signature().writeResult(handler.signature().invoke(workflow, arguments), codec);
@@ -188,7 +184,7 @@ public final class Messages {
                 // Its steps may be stored, and other code has seen its changes.
                 reply(failure(updateId, e));
             } else {
-                throw journal.isReplaying() ? parts.stall(e) : abort.raise(new Rejection(place, failure(updateId, e)));
+                throw journal.isReplaying() ? parts.stall(e) : abort.raise(new Rejection(failure(updateId, e)));
             }
         } catch (Throwable error) {
             throw parts.stall(error);

@@ -84,6 +84,17 @@ public record RunChecks(
         }
     }
 
+    /** For a signal that has only set fields after the return of the {@code @Run} method. */
+    boolean refusesUnreadSignal() {
+        if (settings.strictRuns() == null && warnings.add(type.name() + " after its return")) {
+            LOG.warn(
+                    "The workflow {} has got a signal after its @Run method has returned, so only a query can see its effect (cure: set inlay.defaults=3 or"
+                            + " inlay.workflows.strict-runs=true to refuse such a signal; to keep this behaviour, set that property to false)",
+                    type.type().getName());
+        }
+        return settings.isStrict();
+    }
+
     /** A signal or update method runs while another one waits for an activity or a child. */
     void handlersOverlap() {
         if (settings.exclusiveHandlers() == null && warnings.add(type.name())) {

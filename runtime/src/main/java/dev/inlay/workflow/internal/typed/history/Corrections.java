@@ -12,11 +12,11 @@ import java.util.Set;
 /**
  * What earlier tries of a step have found, so that the code runs again and takes the step in another way.
  *
- * @param rejected the updates that have thrown an exception, by their places among the raised events
+ * @param rejected the updates that have thrown an exception, by their ids
  * @param postponed the tasks whose results would end the run before it has seen an accepted signal
  * @param refused the signals whose senders are refused. The step ends before the last one, which is the earliest
  */
-public record Corrections(Map<Integer, UpdateReply> rejected, Set<Integer> postponed, List<HistoryEvent> refused) {
+public record Corrections(Map<String, UpdateReply> rejected, Set<Integer> postponed, List<HistoryEvent> refused) {
 
     public Corrections() {
         this(new HashMap<>(), new HashSet<>(), new ArrayList<>(0));

@@ -174,22 +174,44 @@ class WorkflowHandlerTests {
         assertThat(beans.result("w")).isIn(isExclusive ? List.of(total) : List.of("100", "20", total));
     }
 
-    @Test
-    void aCancellationStopsTheWaitingSignalsBeforeTheirStepsAndAFailureLetsThemRun() {
+    @ParameterizedTest
+    @CsvSource({"CANCELED, call", "CANCELED, task", "FAILED, call", "FAILED, task"})
+    void theEndOfARunStopsTheWaitingSignalsBeforeTheirSteps(WorkflowStatus end, String kind) {
         start(true, false, run -> {
-            run.onSignal = item -> run.total += run.price(item);
-            run.flow.sleep(Duration.ofSeconds(30));
-            throw new WorkflowFailure("closed");
+            run.onSignal = item -> run.total += kind.equals("call")
+                    ? run.price(item)
+                    : run.flow.async(() -> run.price(item)).join();
+            try {
+                run.flow.sleep(Duration.ofSeconds(30));
+                throw new WorkflowFailure("closed");
+            } finally {
+                if (end == WorkflowStatus.CANCELED) {
+                    run.shop.slow("refund").block();
+                }
+            }
         });
-        signalAll("100", "20");
-        beans.cancel("w");
-        beans.start("fails", "");
-        List.of("1", "2", "3").forEach(item -> beans.signal("fails", item));
+        signalAll("100", "20", "3");
+        if (end == WorkflowStatus.CANCELED) {
+            beans.cancel("w");
+        }
         lab.pass(Duration.ofMinutes(5));
 
-        assertThat(beans.info("w").status()).isEqualTo(WorkflowStatus.CANCELED);
-        assertThat(beans.info("fails").status()).isEqualTo(WorkflowStatus.FAILED);
-        assertThat(beans.calls).doesNotContain("20").containsSubsequence("1 ended", "2", "2 ended", "3", "3 ended");
+        assertThat(beans.info("w").status()).isEqualTo(end);
+        assertThat(beans.calls).contains("100").doesNotContain("20", "3");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"approve", "other"})
+    void aTimeoutDoesNotOvertakeASignalThatWaitsForAnotherHandler(String signal) {
+        start(true, false, run -> {
+            run.onSignal = item -> run.total += item.equals("100") ? run.price(item) : 0;
+            return "" + run.flow.await(Duration.ofSeconds(12), () -> run.items.contains("approve"));
+        });
+        signalAll("100", signal);
+        lab.pass(Duration.ofSeconds(30));
+        lab.killAll();
+
+        assertThat(beans.result("w")).isEqualTo("" + signal.equals("approve"));
     }
 
     @ParameterizedTest

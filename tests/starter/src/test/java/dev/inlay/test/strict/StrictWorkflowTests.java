@@ -198,6 +198,7 @@ class StrictWorkflowTests {
 
         assertThat(confirmed).isEqualTo(MOMENT);
         assertThat(workflows.result("dated", Date[].class)).hasSize(4).containsOnly(MOMENT);
+        assertThat(workflows.result("dated", Object[].class)).hasSize(4);
         await().untilAsserted(() -> assertThat(Mails.SENT).containsExactly(MOMENT));
     }
 

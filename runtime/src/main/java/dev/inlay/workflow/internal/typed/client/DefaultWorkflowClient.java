@@ -325,7 +325,7 @@ public final class DefaultWorkflowClient implements WorkflowClient {
             case ORCHESTRATION_STATUS_COMPLETED ->
                 output.isEmpty() || type.type() == Void.class
                         ? null
-                        : catalog.codec().decode(output.getBytes(StandardCharsets.UTF_8), type.type());
+                        : catalog.codec().decodeOutput(output.getBytes(StandardCharsets.UTF_8), type.type());
             case ORCHESTRATION_STATUS_CANCELED -> throw new WorkflowCancellation(id);
             case ORCHESTRATION_STATUS_TERMINATED ->
                 throw new WorkflowFailure("WorkflowTerminated", "the workflow '" + id + "' was terminated", null);

@@ -236,6 +236,12 @@ public final class Values implements JsonCodec {
         }
     }
 
+    /** For a caller, which may ask for a type that takes any JSON, and so would get the mark of the neutral form. */
+    public <T> @Nullable T decodeOutput(byte[] json, Type type) {
+        byte[] value = NeutralJson.valueOf(json);
+        return value == null ? decode(json, type) : neutral().decode(value, type);
+    }
+
     /** The mapper comes first, so that data which only looks like the neutral form stays what it is. */
     @Override
     public <T> @Nullable T decode(byte[] json, Type type) {

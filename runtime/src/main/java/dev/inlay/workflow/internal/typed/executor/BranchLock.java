@@ -44,7 +44,7 @@ final class BranchLock implements Lock {
 
     @Override
     public boolean tryLock(long time, TimeUnit unit) {
-        return acquire(isFree -> time > 0 && flow.waitUntil(Duration.ofNanos(unit.toNanos(time)), isFree));
+        return acquire(isFree -> time > 0 && flow.waitUntil(Duration.ofNanos(unit.toNanos(time)), isFree, false));
     }
 
     /** @param wait returns whether its condition holds */

@@ -48,7 +48,7 @@ final class Branches {
         /** Whether the event would start a handler that takes part in {@link HandlerExclusion}. */
         boolean isExclusive(HistoryEvent raised);
 
-        /** @param isOvertaken whether a cancellation has come while the event was waiting */
+        /** @param isOvertaken whether a cancellation or the failure of the run has come while the event was waiting */
         void receive(HistoryEvent raised, boolean isOvertaken);
     }
 
@@ -76,8 +76,10 @@ final class Branches {
     /** The raised events that wait for an exclusive handler, or for one of too many branches to end. */
     private final Deque<HistoryEvent> backlog = new ArrayDeque<>();
 
-    /** How many of them have come before the last cancellation. */
-    private int overtaken;
+    /** How many events have left the backlog, and up to which of them the last cancellation or failure reaches. */
+    private long served;
+
+    private long overtaken;
 
     private Branch current = root;
     private @Nullable Object workflow;
@@ -136,9 +138,15 @@ final class Branches {
         return !backlog.isEmpty();
     }
 
-    /** The workflow is cancelled or has timed out. */
+    /** The workflow is cancelled, has timed out or has failed. */
     void overtakeBacklog() {
-        overtaken = backlog.size();
+        overtaken = served + backlog.size();
+    }
+
+    /** Returns whether the messages that wait for an exclusive handler now have all begun. */
+    BooleanSupplier presentMessages() {
+        long end = version.hasExcludedHandlers() ? served + backlog.size() : 0;
+        return () -> served >= end;
     }
 
     /** Whether a branch waits for a condition, which a message may fulfil. */
@@ -346,9 +354,7 @@ final class Branches {
     private void applyNextEvent() {
         boolean isFull = isRootThrottled || isSaturated(suspendedHandlers, Branch::belongsToHandler);
         if (!isFull && !backlog.isEmpty() && !isExcluded(backlog.element())) {
-            boolean isOvertaken = overtaken > 0;
-            overtaken -= isOvertaken ? 1 : 0;
-            receiver.receive(backlog.remove(), isOvertaken);
+            receiver.receive(backlog.remove(), served++ < overtaken);
             return;
         }
         HistoryEvent event = dispatcher.nextEvent();

@@ -158,7 +158,10 @@ final class Cancellation {
     /** @param endsRun otherwise signal and update methods go on */
     void stopWork(boolean endsRun) {
         isStopping = endsRun;
-        isEnding |= endsRun;
+        if (endsRun && !isEnding) {
+            isEnding = true;
+            branches.overtakeBacklog();
+        }
         List<Branch> reached = reach(branches.root, branch -> !branch.wasInterrupted);
         reached.removeIf(branch -> !endsRun && branch.kind == Branch.Kind.HANDLER);
         stop(reached, TaskCancellation::new, inCurrentVersion(StopReason.STOP_REASON_UNWANTED));
@@ -191,6 +194,21 @@ final class Cancellation {
         if (ofWorkflow != null && forbidsWork()) {
             late.isLate = true;
             late.interrupt(ofWorkflow);
+        } else if (late.parent != null
+                && late.parent.isLate
+                && late.parent.interruption != null
+                && version.usesThird()) {
+            late.isLate = true;
+            late.interrupt(late.parent.interruption);
+        }
+    }
+
+    /** For a message that was waiting for its turn when the run was cancelled or failed. It is stopped like a method that had begun. */
+    void passOnToOvertaken(Branch handler) {
+        passOnTo(handler);
+        if (!handler.isLate && version.usesThird()) {
+            handler.isLate = true;
+            handler.interrupt(ofWorkflow == null ? TaskCancellation::new : ofWorkflow);
         }
     }
 

@@ -41,6 +41,7 @@ public final class ExecutorVersion {
     private final Set<String> declined = new HashSet<>(0);
 
     private boolean requiresSecond;
+    private boolean hasExcludedHandlers;
 
     ExecutorVersion(Recording recording, ExecutorSettings settings, Journal journal, Abort abort) {
         this.isFirst = recording.executor == 1;
@@ -75,7 +76,13 @@ public final class ExecutorVersion {
 
     /** For a handler that has to wait for another one, if so. */
     boolean excludesHandlers() {
-        return follows(REQUIREMENT + "3_exclusive_handlers", settings.excludesHandlers());
+        hasExcludedHandlers = follows(REQUIREMENT + "3_exclusive_handlers", settings.excludesHandlers());
+        return hasExcludedHandlers;
+    }
+
+    /** Whether a handler has had to wait for another one so far. */
+    boolean hasExcludedHandlers() {
+        return hasExcludedHandlers;
     }
 
     /** For a place where {@code inlay.workflows.strict-runs} changes the steps. */

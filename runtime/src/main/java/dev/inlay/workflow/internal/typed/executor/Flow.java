@@ -247,7 +247,7 @@ public final class Flow implements WorkflowContext {
 
     @Override
     public void sleep(Duration duration) {
-        await(duration, () -> false);
+        awaitCondition(() -> waitUntil(duration, () -> false, false));
     }
 
     @Override
@@ -297,10 +297,11 @@ public final class Flow implements WorkflowContext {
 
     @Override
     public boolean await(Duration timeout, BooleanSupplier condition) {
-        return awaitCondition(() -> waitUntil(timeout, condition));
+        return awaitCondition(() -> waitUntil(timeout, condition, true));
     }
 
-    boolean waitUntil(Duration timeout, BooleanSupplier condition) {
+    /** @param awaitsMessages whether the messages that have come before the timeout still count, although they wait for another handler */
+    boolean waitUntil(Duration timeout, BooleanSupplier condition, boolean awaitsMessages) {
         beforeStep();
         branches.checkMayWait();
         checkIsNotContinuing();
@@ -311,8 +312,13 @@ public final class Flow implements WorkflowContext {
         int timer = tasks.timer(timeout, fired);
         cancellation.waitUnlessInterrupted(() -> fired.isDone() || condition.getAsBoolean());
         dispatcher.cancelTimer(timer);
+        BooleanSupplier haveBegun = branches.presentMessages();
+        boolean isExtended = awaitsMessages && fired.isDone() && !haveBegun.getAsBoolean();
+        if (isExtended) {
+            cancellation.waitUnlessInterrupted(() -> haveBegun.getAsBoolean() || condition.getAsBoolean());
+        }
         afterWait(condition);
-        return !fired.isDone();
+        return isExtended ? dispatcher.readOnly(condition::getAsBoolean) : !fired.isDone();
     }
 
     @Override

@@ -31,7 +31,7 @@ final class LateMessages {
     /**
      * Starts the method of a message.
      *
-     * @param isOvertaken whether the message was accepted before a cancellation, which therefore stops it like a method that has begun
+     * @param isOvertaken whether the message was accepted before a cancellation or a failure, which therefore stops it like a method that has begun
      * @return false for an update that must be rejected
      */
     boolean start(HistoryEvent message, WorkflowClass.Handler handler, boolean isOvertaken, Runnable method) {
@@ -40,13 +40,15 @@ final class LateMessages {
         boolean isSignal = handler.kind() == Signal.class;
         boolean isForbidden = cancellation.forbidsWork();
         boolean isProtected =
-                isSignal && parts.version().isThird() && (isForbidden ? !isOvertaken : cancellation.isEnding());
+                isSignal && parts.version().isThird() && !isOvertaken && (isForbidden || cancellation.isEnding());
         boolean isUnread = hasRunMethodReturned && !cancellation.isEnding() && !mayBeRead();
         long changes = parts.dispatcher().changes();
 
         Branch branch = new Branch(Branch.Kind.HANDLER, branches.root, handler, isProtected);
         cancellation.beforeHandler();
-        if (!isProtected) {
+        if (isOvertaken) {
+            cancellation.passOnToOvertaken(branch);
+        } else if (!isProtected) {
             cancellation.passOnTo(branch);
         }
         branches.start(branch, method);

@@ -196,6 +196,12 @@ public final class Messages {
         if (!(cause instanceof WorkflowFailure failure)) {
             throw parts.stall(cause);
         } else if (failure.equals(branch.thrown)) {
+            if (branch.isLate && !journal.isReplaying()) {
+                LoggerFactory.getLogger("dapr.runtime.wfengine")
+                        .warn(
+                                "The workflow '{}' is stopping, so a signal that it has accepted before takes no step",
+                                run.instanceId());
+            }
             parts.end().failed(branch, () -> failure);
         } else {
             // Thrown here, it would come out of a call whose activity is still running, or out of a compensation.

@@ -91,7 +91,7 @@ class GeneratedProgramTests {
             Set<String> requirements = new Recording(driver.instance.history().events()).requirements;
             int oldest = requirements.isEmpty() ? 1 : requirements.equals(Set.of("needs_executor_2")) ? 2 : 3;
             openToFirstExecutor += oldest == 1 ? 1 : 0;
-            for (int version = oldest; version < ExecutorVersion.CURRENT; version++) {
+            for (int version = oldest; version < ExecutorVersion.CURRENT && !isStrict; version++) {
                 assertThat(driver.replayAs(version))
                         .as("seed %d, %s", seed, cancel)
                         .isEqualTo(result.value());

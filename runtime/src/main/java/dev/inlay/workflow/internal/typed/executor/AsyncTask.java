@@ -34,8 +34,10 @@ final class AsyncTask<T extends @Nullable Object> extends Joinable<T> {
         Branches branches = parts.branches();
         branches.awaitFreeThread();
         this.isProtected = parts.cancellation().isProtected(CallStack.ofContext("async"));
-        this.branch =
-                new Branch(Branch.Kind.ASYNC, branches.current(), code, isProtected || branches.root.isCompensating);
+        // The task of a signal behind a cancellation is no part of the cleanup.
+        boolean isCleanup = branches.root.isCompensating
+                && !(parts.cancellation().forbidsWork() && branches.current().belongsToProtectedHandler());
+        this.branch = new Branch(Branch.Kind.ASYNC, branches.current(), code, isProtected || isCleanup);
         if (branches.current().isLate && branches.current().isInterrupted() && !isProtected) {
             parts.cancellation().passOnTo(branch);
         } else {

@@ -138,6 +138,10 @@ final class Branch {
         return lineage().anyMatch(branch -> branch.kind == Kind.HANDLER);
     }
 
+    boolean belongsToProtectedHandler() {
+        return lineage().anyMatch(branch -> branch.kind == Kind.HANDLER && branch.isProtected);
+    }
+
     /** This branch and its ancestors, without the root. */
     Stream<Branch> lineage() {
         return Stream.iterate(this, branch -> branch.parent != null, branch -> Objects.requireNonNull(branch.parent));

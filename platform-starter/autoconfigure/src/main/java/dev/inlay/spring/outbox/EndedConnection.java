@@ -6,6 +6,7 @@ import java.util.Set;
 import org.springframework.core.Ordered;
 import org.springframework.jdbc.UncategorizedSQLException;
 import org.springframework.jdbc.datasource.ConnectionHolder;
+import org.springframework.jdbc.datasource.DataSourceUtils;
 import org.springframework.transaction.support.AbstractPlatformTransactionManager;
 import org.springframework.transaction.support.TransactionSynchronization;
 import org.springframework.transaction.support.TransactionSynchronizationManager;
@@ -23,11 +24,16 @@ final class EndedConnection {
                 TransactionSynchronizationManager.getResourceMap().values()) {
             if (resource instanceof ConnectionHolder holder
                     && ThreadTransaction.hasEnded(holder)
-                    && holder.getConnection().unwrap(Connection.class).equals(given.unwrap(Connection.class))) {
+                    && physical(holder.getConnection()).equals(physical(given))) {
                 return true;
             }
         }
         return false;
+    }
+
+    /** A proxy of Spring unwraps to itself. */
+    private static Connection physical(Connection connection) throws SQLException {
+        return DataSourceUtils.getTargetConnection(connection).unwrap(Connection.class);
     }
 
     /**

@@ -1,6 +1,7 @@
 package dev.inlay.workflow.internal;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.inlay.workflow.Signal;
 import dev.inlay.workflow.Task;
@@ -122,6 +123,28 @@ class WorkflowHandlerTests {
 
         assertThat(beans.update("w", "1", "20")).isEqualTo(2);
         assertThat(beans.result("w")).isEqualTo("120");
+    }
+
+    @Test
+    void aWaitingUpdateThatHasFailedWithItsRunDoesNotBeginAfterARetry() {
+        beans.failing.add("first");
+        start(true, false, run -> {
+            run.onSignal = run.shop::echo;
+            run.onUpdate = run.shop::echo;
+            return run.next() + run.shop.echo("end");
+        });
+        beans.signal("w", "first");
+        assertThatThrownBy(() -> beans.update("w", "1", "second")).hasMessageContaining("cancel");
+        lab.end("w");
+        beans.failing.clear();
+
+        beans.send(beans.client().retry("w"));
+        lab.killAll();
+
+        assertThat(beans.result("w")).isEqualTo("firstend");
+        assertThat(beans.calls).doesNotContain("second");
+        assertThat(beans.query(beans.client().query(Script.class, "w", Script::items)))
+                .isEmpty();
     }
 
     @Test

@@ -20,7 +20,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
 import reactor.core.publisher.Mono;
 
-/** In each state of a run, a message is acted on, or its sender is told. */
+/** In each state of a run, a message is acted on, or its sender is refused. */
 class WorkflowMessageStateTests {
 
     private static final Duration HOUR = Duration.ofHours(1);

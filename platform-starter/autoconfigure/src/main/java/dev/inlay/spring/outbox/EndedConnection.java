@@ -32,7 +32,7 @@ final class EndedConnection {
     }
 
     /** A proxy of Spring unwraps to itself. */
-    private static Connection physical(Connection connection) throws SQLException {
+    static Connection physical(Connection connection) throws SQLException {
         return DataSourceUtils.getTargetConnection(connection).unwrap(Connection.class);
     }
 

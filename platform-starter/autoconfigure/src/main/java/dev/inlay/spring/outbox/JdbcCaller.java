@@ -6,7 +6,6 @@ import dev.inlay.job.internal.TaskTable;
 import dev.inlay.spring.internal.sql.JdbcSql;
 import java.sql.Connection;
 import org.springframework.jdbc.core.JdbcTemplate;
-import org.springframework.jdbc.datasource.DataSourceUtils;
 import reactor.core.publisher.Mono;
 
 /** The transaction is that of the thread. */
@@ -28,7 +27,7 @@ class JdbcCaller implements TaskTable.Caller {
     public Mono<Object> connectionTo(SqlProduct product) {
         return Mono.<Object>fromCallable(() -> jdbc.execute((Connection connection) ->
                 product.hasName(connection.getMetaData().getDatabaseProductName())
-                        ? DataSourceUtils.getTargetConnection(connection).unwrap(Connection.class)
+                        ? EndedConnection.physical(connection)
                         : null));
     }
 

@@ -205,10 +205,25 @@ public final class Lineages {
 
     /** True for any workflow if the parent is the default instance. */
     public static boolean isChildOf(Run run, PurgingParent parent) {
-        ParentInstanceInfo actual = run.start().getParentInstance();
         return parent.getInstanceId().isEmpty()
-                || (actual.getWorkflowInstance().getInstanceId().equals(parent.getInstanceId())
-                        && Events.agree(actual.getAppID(), parent.getAppId())
-                        && Events.agree(rootOf(run), parent.getRoot()));
+                || hasParent(run, parent.getAppId(), parent.getInstanceId(), parent.getRoot());
+    }
+
+    /** Whether the task that sends this start of a child has also started the run. */
+    static boolean hasSameOrigin(Run run, ExecutionStartedEvent start) {
+        ParentInstanceInfo parent = start.getParentInstance();
+        return run.start().getParentInstance().getTaskScheduledId() == parent.getTaskScheduledId()
+                && hasParent(
+                        run,
+                        parent.getAppID(),
+                        parent.getWorkflowInstance().getInstanceId(),
+                        start.getInlayLineage().getRoot());
+    }
+
+    private static boolean hasParent(Run run, String appId, String instanceId, String root) {
+        ParentInstanceInfo actual = run.start().getParentInstance();
+        return actual.getWorkflowInstance().getInstanceId().equals(instanceId)
+                && Events.agree(actual.getAppID(), appId)
+                && Events.agree(rootOf(run), root);
     }
 }

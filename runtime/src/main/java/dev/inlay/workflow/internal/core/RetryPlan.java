@@ -3,7 +3,6 @@ package dev.inlay.workflow.internal.core;
 import dev.inlay.protocol.internal.workflow.ExecutionStartedEvent;
 import dev.inlay.protocol.internal.workflow.HistoryEvent;
 import dev.inlay.protocol.internal.workflow.OrchestrationStatus;
-import dev.inlay.protocol.internal.workflow.ParentInstanceInfo;
 import dev.inlay.protocol.internal.workflow.StepNotes;
 import dev.inlay.protocol.internal.workflow.UpdateReply;
 import dev.inlay.protocol.internal.workflow.WorkflowInstance;
@@ -16,6 +15,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -83,19 +83,10 @@ public final class RetryPlan {
     /** For the start of a child. Null unless that resumes this workflow, which the same task of its parent has started before. */
     public static @Nullable RetryPlan ofChild(Instance ended, ExecutionStartedEvent start) {
         Run run = ended.run();
-        ParentInstanceInfo parent = start.getParentInstance();
         boolean resumes = start.getInlayResumes()
                 && run != null
                 && ended.history().status() == OrchestrationStatus.ORCHESTRATION_STATUS_FAILED
-                && run.start().getParentInstance().getTaskScheduledId() == parent.getTaskScheduledId()
-                && run.start()
-                        .getParentInstance()
-                        .getWorkflowInstance()
-                        .getInstanceId()
-                        .equals(parent.getWorkflowInstance().getInstanceId())
-                && Events.agree(
-                        run.start().getInlayLineage().getRoot(),
-                        start.getInlayLineage().getRoot());
+                && Lineages.hasSameOrigin(run, start);
         return resumes ? new RetryPlan(ended, start) : null;
     }
 
@@ -197,10 +188,8 @@ public final class RetryPlan {
         if (startsOver()) {
             inbox.add(freshStart(now));
         }
-        Set<String> rejected = Restart.replies(failed)
-                .filter(reply -> !reply.getErrorType().isEmpty())
-                .map(UpdateReply::getId)
-                .collect(Collectors.toSet());
+        Set<String> rejected =
+                failures(Restart.replies(failed)).map(UpdateReply::getId).collect(Collectors.toSet());
         discarded.stream()
                 .filter(event -> isDeliveredAgain(event, before, rejected))
                 .forEach(inbox::add);
@@ -210,6 +199,21 @@ public final class RetryPlan {
                 List.copyOf(inbox),
                 null,
                 failed.raised().recent(List.of(), now));
+    }
+
+    private static Stream<UpdateReply> failures(Stream<UpdateReply> replies) {
+        return replies.filter(reply -> !reply.getErrorType().isEmpty());
+    }
+
+    /** Only the executor knows whether such an update has begun in the kept steps, or was waiting for another handler. */
+    private List<UpdateReply> laterFailuresOfKeptUpdates() {
+        Set<String> ids = kept.stream()
+                .map(event -> event.getEventRaised().getInlayCall().getUpdateId())
+                .collect(Collectors.toSet());
+        return failures(discarded.stream()
+                        .flatMap(event -> event.getWorkflowStarted().getInlayNotes().getRepliesList().stream()))
+                .filter(reply -> ids.contains(reply.getId()))
+                .toList();
     }
 
     /** @param rejected the ids of the updates whose senders were told that they have failed */
@@ -283,7 +287,10 @@ public final class RetryPlan {
             if (event.hasExecutionStarted()) {
                 ExecutionStartedEvent.Builder start = retried(copy.getExecutionStartedBuilder());
                 start.getWorkflowInstanceBuilder().setExecutionId(next.getExecutionId());
-                start.getInlayNotesBuilder().setFirstExecutionId(run.firstExecutionId());
+                start.getInlayNotesBuilder()
+                        .setFirstExecutionId(run.firstExecutionId())
+                        .clearFailedUpdates()
+                        .addAllFailedUpdates(laterFailuresOfKeptUpdates());
                 if (hasEnteredQueue(run, kept)) {
                     // The failed run may still be returning the permits of its own ticket.
                     start.getInlayNotesBuilder().setTicket(Events.executionId(next));

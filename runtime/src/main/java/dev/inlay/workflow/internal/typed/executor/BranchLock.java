@@ -15,19 +15,21 @@ final class BranchLock implements Lock {
 
     private final Flow flow;
     private final Branches branches;
+    private final Waits waits;
     private final Deque<Branch> waiting = new ArrayDeque<>(0);
     private @Nullable Branch owner;
     private int holds;
 
-    BranchLock(Flow flow, Branches branches) {
+    BranchLock(Flow flow, Branches branches, Waits waits) {
         this.flow = flow;
         this.branches = branches;
+        this.waits = waits;
     }
 
     @Override
     public void lock() {
         acquire(isFree -> {
-            flow.waitUntil(isFree);
+            waits.until(isFree);
             return true;
         });
     }
@@ -44,7 +46,7 @@ final class BranchLock implements Lock {
 
     @Override
     public boolean tryLock(long time, TimeUnit unit) {
-        return acquire(isFree -> time > 0 && flow.waitUntil(Duration.ofNanos(unit.toNanos(time)), isFree, false));
+        return acquire(isFree -> time > 0 && waits.until(Duration.ofNanos(unit.toNanos(time)), isFree, false));
     }
 
     /** @param wait returns whether its condition holds */

@@ -191,9 +191,9 @@ final class Cancellation {
 
     /** A message after the cancellation begins no work until the code cleans up, which may depend on that message. */
     void passOnTo(Branch late) {
-        if (ofWorkflow != null && forbidsWork()) {
+        if (forbidsWork()) {
             late.isLate = true;
-            late.interrupt(ofWorkflow);
+            late.interrupt(Objects.requireNonNull(ofWorkflow));
         } else if (late.parent != null
                 && late.parent.isLate
                 && late.parent.interruption != null

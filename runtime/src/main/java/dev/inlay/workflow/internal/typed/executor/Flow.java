@@ -70,6 +70,7 @@ public final class Flow implements WorkflowContext {
     private final Branches branches;
     private final Cancellation cancellation;
     private final RunParts parts;
+    private final Waits waits;
     private final Map<String, Boolean> patches = new HashMap<>();
     private final Map<String, String> tags;
     private int uuids;
@@ -88,6 +89,7 @@ public final class Flow implements WorkflowContext {
         this.abort = parts.abort();
         this.branches = parts.branches();
         this.cancellation = parts.cancellation();
+        this.waits = new Waits(this, parts);
         this.tags = new HashMap<>(run.start().getTagsMap());
     }
 
@@ -126,7 +128,7 @@ public final class Flow implements WorkflowContext {
         dispatcher.checkMayChange();
     }
 
-    private void beforeStep() {
+    void beforeStep() {
         beforeChange();
         cancellation.throwIfInterrupted();
     }
@@ -247,7 +249,7 @@ public final class Flow implements WorkflowContext {
 
     @Override
     public void sleep(Duration duration) {
-        awaitCondition(() -> waitUntil(duration, () -> false, false));
+        waits.sleep(duration);
     }
 
     @Override
@@ -261,64 +263,12 @@ public final class Flow implements WorkflowContext {
 
     @Override
     public void await(BooleanSupplier condition) {
-        awaitCondition(() -> {
-            waitUntil(condition);
-            return true;
-        });
-    }
-
-    /** Other handlers run meanwhile, because one of them may fulfil the condition. */
-    private boolean awaitCondition(BooleanSupplier wait) {
-        beforeChange();
-        Branch branch = branches.current();
-        branch.awaitsCondition = true;
-        try {
-            return wait.getAsBoolean();
-        } finally {
-            branch.awaitsCondition = false;
-        }
-    }
-
-    void waitUntil(BooleanSupplier condition) {
-        beforeStep();
-        checkIsNotContinuing();
-        cancellation.waitUnlessInterrupted(condition);
-        afterWait(condition);
-    }
-
-    /** An update can still report what the {@code @Run} method has set just before it has failed. */
-    private void afterWait(BooleanSupplier condition) {
-        Branch branch = branches.current();
-        if (branch.isInterrupted()
-                && !(branch.kind == Branch.Kind.HANDLER && dispatcher.readOnly(condition::getAsBoolean))) {
-            cancellation.throwIfInterrupted();
-        }
+        waits.await(condition);
     }
 
     @Override
     public boolean await(Duration timeout, BooleanSupplier condition) {
-        return awaitCondition(() -> waitUntil(timeout, condition, true));
-    }
-
-    /** @param awaitsMessages whether the messages that have come before the timeout still count, although they wait for another handler */
-    boolean waitUntil(Duration timeout, BooleanSupplier condition, boolean awaitsMessages) {
-        beforeStep();
-        branches.checkMayWait();
-        checkIsNotContinuing();
-        if (dispatcher.readOnly(condition::getAsBoolean)) {
-            return true;
-        }
-        Outcome fired = new Outcome();
-        int timer = tasks.timer(timeout, fired);
-        cancellation.waitUnlessInterrupted(() -> fired.isDone() || condition.getAsBoolean());
-        dispatcher.cancelTimer(timer);
-        BooleanSupplier haveBegun = branches.presentMessages();
-        boolean isExtended = awaitsMessages && fired.isDone() && !haveBegun.getAsBoolean();
-        if (isExtended) {
-            cancellation.waitUnlessInterrupted(() -> haveBegun.getAsBoolean() || condition.getAsBoolean());
-        }
-        afterWait(condition);
-        return isExtended ? dispatcher.readOnly(condition::getAsBoolean) : !fired.isDone();
+        return waits.await(timeout, condition);
     }
 
     @Override
@@ -369,7 +319,7 @@ public final class Flow implements WorkflowContext {
     @Override
     public Lock newLock() {
         checkThread();
-        return new BranchLock(this, branches);
+        return new BranchLock(this, branches, waits);
     }
 
     @Override
@@ -391,7 +341,7 @@ public final class Flow implements WorkflowContext {
         if (some.isEmpty()) {
             throw misuse("waits for any of no tasks (expected: at least one)");
         }
-        waitUntil(() -> some.stream().anyMatch(Task::isDone));
+        waits.until(() -> some.stream().anyMatch(Task::isDone));
         for (Task<?> task : some) {
             if (task instanceof AsyncTask<?> own) {
                 own.release();

@@ -31,7 +31,7 @@ final class HandlerExclusion {
         return handler != null && !handler.equals(holder) && blocksOthers();
     }
 
-    /** For a handler that would begin or go on otherwise.  */
+    /** For a handler that would begin or go on otherwise. */
     boolean blocksOthers() {
         Branch current = holder;
         if (current == null || current.hasEnded || current.awaitsCondition) {

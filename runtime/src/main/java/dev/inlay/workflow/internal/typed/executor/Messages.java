@@ -100,7 +100,7 @@ public final class Messages {
         if (isRepetition || recording.skippedEvents.contains(place)) {
             return;
         }
-        UpdateReply rejection = rejected.get(updateId);
+        UpdateReply rejection = rejectionOf(updateId);
         WorkflowClass.Handler handler = type.handlerOfEvent(event.getName());
         if (rejection != null) {
             journal.notes().addSkippedEvents(place);
@@ -140,6 +140,18 @@ public final class Messages {
                         .build()));
             }
         }
+    }
+
+    /** An update whose sender was told of a failure before a retry does not begin after it. */
+    private @Nullable UpdateReply rejectionOf(String updateId) {
+        if (!journal.isReplaying()) {
+            for (UpdateReply failure : run.start().getInlayNotes().getFailedUpdatesList()) {
+                if (failure.getId().equals(updateId)) {
+                    return failure;
+                }
+            }
+        }
+        return rejected.get(updateId);
     }
 
     private static String describe(EventRaisedEvent event) {

@@ -246,6 +246,26 @@ public interface BlockingJobClient {
     }
 
     /**
+     * Finds background tasks and jobs by state, method, key or label, also after they have failed or succeeded.
+     *
+     * @param query what to find, and which page
+     * @return a page of the tasks
+     */
+    default TaskPage search(TaskQuery query) {
+        throw unsupported("search");
+    }
+
+    /**
+     * Counts the background tasks and jobs that {@link #search} finds.
+     *
+     * @param query what to count. Its limit and its page are ignored
+     * @return the numbers
+     */
+    default TaskCount count(TaskQuery query) {
+        throw unsupported("count");
+    }
+
+    /**
      * Returns a client whose tasks and changes of jobs are part of the transaction of a connection, as with plain JDBC, Jdbi or
      * jOOQ. They take effect after its commit, and a rollback takes them back. In auto-commit mode, each is committed at
      * once. Inlay never commits or closes the connection.

@@ -98,6 +98,16 @@ record DefaultBlockingJobClient(JobClient client) implements BlockingJobClient {
     }
 
     @Override
+    public TaskPage search(TaskQuery query) {
+        return Objects.requireNonNull(await(client.search(query)));
+    }
+
+    @Override
+    public TaskCount count(TaskQuery query) {
+        return Objects.requireNonNull(await(client.count(query)));
+    }
+
+    @Override
     public BlockingJobClient withConnection(Connection connection) {
         return client.withConnection(connection).blocking();
     }

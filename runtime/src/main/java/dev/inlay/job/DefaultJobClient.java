@@ -99,10 +99,11 @@ record DefaultJobClient(RawJobClient jobs, JobScheduler scheduler, JobRegistry h
     <T> dev.inlay.scheduler.Job task(Class<T> type, TaskCall<T> call, TaskOptions options, String dataType) {
         TaskRecorder.Recorded recorded = handlers.record(type, call);
         JobDefinition method = recorded.method();
+        String name = TaskLabels.nameOf(method.name(), options);
         return jobOf(
-                TaskNames.of(method.name(), options.key()),
+                name,
                 options.schedule().withFailurePolicy(method.policy().fallback()),
-                new JobData(handlers.stamp(method, dataType), recorded.arguments()));
+                new JobData(handlers.stamp(method, TaskLabels.addTo(dataType, name, options, handlers)), recorded.arguments()));
     }
 
     Mono<Void> store(dev.inlay.scheduler.Job task) {
@@ -212,6 +213,16 @@ record DefaultJobClient(RawJobClient jobs, JobScheduler scheduler, JobRegistry h
     @Override
     public Flux<JobRun> failedRuns(String name, int limit) {
         return operations().failedRuns(name, limit);
+    }
+
+    @Override
+    public Mono<TaskPage> search(TaskQuery query) {
+        return new TaskSearches(handlers).search(query);
+    }
+
+    @Override
+    public Mono<TaskCount> count(TaskQuery query) {
+        return new TaskSearches(handlers).count(query);
     }
 
     static Throwable explain(String verb, String name, Throwable error) {

@@ -12,6 +12,7 @@ import dev.inlay.job.internal.control.JobSearch;
 import dev.inlay.job.internal.control.MethodSummary;
 import dev.inlay.job.internal.run.JobRegistry;
 import dev.inlay.scheduler.JobSchedulerException;
+import java.util.Map;
 import java.util.Set;
 import reactor.core.publisher.Flux;
 import reactor.core.publisher.Mono;
@@ -69,17 +70,25 @@ record DefaultJobInspection(JobRegistry registry, DeclaredJobs declared) impleme
         return registry.report().then(call(ControlCall.CANCEL_RUN, runId)).delayUntil(found -> registry.report());
     }
 
+    @Override
+    public Mono<Map<String, Long>> countFailed() {
+        return call(ControlCall.COUNT_FAILED, "").map(TaskCount::byMethod);
+    }
+
     private JobEntry completed(JobEntry job, Set<String> paused) {
         String method = registry.methodNameOf(job.name());
         return job.with(paused.contains(method) ? method : null, declared.hasSchedule(job.name()));
     }
 
     private <Q, A> Mono<A> call(ControlCall<Q, A> operation, Q request) {
-        return registry.control(operation, request)
-                .onErrorMap(JobSchedulerException.class, error -> switch (error.reason()) {
-                    case INVALID -> InlayException.of(CommonError.BAD_REQUEST, ErrorMessages.of(error));
-                    case DISABLED -> new InlayException(CommonError.API_UNIMPLEMENTED, ErrorMessages.of(error), error);
-                    default -> JobException.of(JobError.LIST, "access the jobs", error);
-                });
+        return registry.control(operation, request).onErrorMap(JobSchedulerException.class, DefaultJobInspection::failure);
+    }
+
+    static RuntimeException failure(JobSchedulerException error) {
+        return switch (error.reason()) {
+            case INVALID -> InlayException.of(CommonError.BAD_REQUEST, ErrorMessages.of(error));
+            case DISABLED -> new InlayException(CommonError.API_UNIMPLEMENTED, ErrorMessages.of(error), error);
+            default -> JobException.of(JobError.LIST, "access the jobs", error);
+        };
     }
 }

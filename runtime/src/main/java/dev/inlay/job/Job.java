@@ -120,6 +120,13 @@ public @interface Job {
     String timeout() default "";
 
     /**
+     * For how long a failed trigger of this method is kept, unless somebody retries or discards it.
+     *
+     * @return a duration such as {@code 30d}, {@code forever}, or an empty string for {@code inlay.jobs.failed-retention}
+     */
+    String failedRetention() default "";
+
+    /**
      * The maximum number of runs of this method at the same time, on all instances together.
      *
      * @return the limit, or 0 for none

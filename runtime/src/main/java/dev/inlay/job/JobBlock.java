@@ -47,10 +47,12 @@ public final class JobBlock implements BuildingBlock<NoSettings> {
     @Override
     public BlockInstance<NoSettings> create(BlockContext context, NoSettings settings) {
         JobScheduler scheduler = context.scheduler();
-        scheduler.onFailedTrigger(
-                key -> FailureListener.of(context.telemetry()).triggerFailed(key.target() instanceof JobTarget.Actor));
         RawJobClient raw = new DefaultRawJobClient(scheduler);
         JobRegistry handlers = new JobRegistry(scheduler, context.time());
+        scheduler.onFailedTrigger(key -> {
+            FailureListener.of(context.telemetry()).triggerFailed(key.target() instanceof JobTarget.Actor);
+            handlers.retention().triggerFailed();
+        });
         DeclaredJobs declared = new DeclaredJobs(scheduler, handlers::formerNames, context.time());
         DefaultJobClient typed = new DefaultJobClient(raw, scheduler, handlers, context.json());
         Contracts contracts = new Contracts(new ContractDocument(scheduler), context.json(), context.time());
@@ -104,7 +106,7 @@ public final class JobBlock implements BuildingBlock<NoSettings> {
         }
 
         private Mono<Void> report() {
-            return registry.report()
+            return Mono.when(registry.report(), registry.flushLabels())
                     .timeout(REPORT_TIMEOUT, Mono.empty(), time.uncontrolled().scheduler());
         }
 

@@ -267,6 +267,26 @@ public interface JobClient {
     }
 
     /**
+     * Finds background tasks and jobs by state, method, key or label, also after they have failed or succeeded.
+     *
+     * @param query what to find, and which page
+     * @return a page of the tasks
+     */
+    default Mono<TaskPage> search(TaskQuery query) {
+        throw unsupported("search");
+    }
+
+    /**
+     * Counts the background tasks and jobs that {@link #search} finds.
+     *
+     * @param query what to count. Its limit and its page are ignored
+     * @return the numbers
+     */
+    default Mono<TaskCount> count(TaskQuery query) {
+        throw unsupported("count");
+    }
+
+    /**
      * Registers a function that handles the job with the given name in this process. It is the programmatic equivalent
      * of a {@link Job @Job} method, and takes precedence over the endpoint {@code POST /job/<name>}.
      *

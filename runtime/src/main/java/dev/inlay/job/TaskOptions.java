@@ -1,5 +1,6 @@
 package dev.inlay.job;
 
+import dev.inlay.job.internal.control.TaskText;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Objects;
@@ -12,10 +13,12 @@ public final class TaskOptions {
 
     private final JobOptions schedule;
     private final @Nullable String key;
+    private final @Nullable String label;
 
-    private TaskOptions(JobOptions schedule, @Nullable String key) {
+    private TaskOptions(JobOptions schedule, @Nullable String key, @Nullable String label) {
         this.schedule = schedule;
         this.key = key;
+        this.label = label;
     }
 
     /** {@return options for a task that is due immediately} */
@@ -30,7 +33,7 @@ public final class TaskOptions {
      * @return the new options
      */
     public static TaskOptions after(Duration delay) {
-        return new TaskOptions(JobOptions.after(delay.isNegative() ? Duration.ZERO : delay), null);
+        return new TaskOptions(JobOptions.after(delay.isNegative() ? Duration.ZERO : delay), null, null);
     }
 
     /**
@@ -40,7 +43,7 @@ public final class TaskOptions {
      * @return the new options
      */
     public static TaskOptions at(Instant time) {
-        return new TaskOptions(JobOptions.at(time), null);
+        return new TaskOptions(JobOptions.at(time), null, null);
     }
 
     /**
@@ -51,7 +54,22 @@ public final class TaskOptions {
      * @return the new options
      */
     public TaskOptions withKey(String key) {
-        return new TaskOptions(schedule, Objects.requireNonNull(key, "the key of a task is null"));
+        return new TaskOptions(schedule, Objects.requireNonNull(key, "the key of a task is null"), label);
+    }
+
+    /**
+     * Returns a copy of these options with a label, which lists show and by which {@link JobClient#search} finds the task in every state. Any
+     * number of tasks can have the same label. A label is shown even where arguments are hidden.
+     *
+     * @param label a text for people, such as {@code Mail for order 4711}. Its first 200 characters are kept
+     * @return the new options
+     */
+    public TaskOptions withLabel(String label) {
+        String stored = TaskText.stored(Objects.requireNonNull(label, "the label of a task is null"));
+        if (stored.isEmpty()) {
+            throw new IllegalArgumentException("the label of a task is blank (expected: a text, as 'Mail for order 4711')");
+        }
+        return new TaskOptions(schedule, key, stored);
     }
 
     JobOptions schedule() {
@@ -62,20 +80,24 @@ public final class TaskOptions {
         return key;
     }
 
+    @Nullable String label() {
+        return label;
+    }
+
     @Override
     public boolean equals(@Nullable Object other) {
         return other instanceof TaskOptions options
                 && schedule.equals(options.schedule)
-                && Objects.equals(key, options.key);
+                && Objects.equals(key, options.key) && Objects.equals(label, options.label);
     }
 
     @Override
     public int hashCode() {
-        return Objects.hash(schedule, key);
+        return Objects.hash(schedule, key, label);
     }
 
     @Override
     public String toString() {
-        return "TaskOptions[due=" + schedule.dueTime() + ", key=" + key + "]";
+        return "TaskOptions[due=" + schedule.dueTime() + ", key=" + key + (label == null ? "" : ", label=" + label) + "]";
     }
 }

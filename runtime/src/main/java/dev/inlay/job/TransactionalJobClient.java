@@ -240,6 +240,16 @@ record TransactionalJobClient(
     }
 
     @Override
+    public Mono<TaskPage> search(TaskQuery query) {
+        return keepTransaction(immediate.search(query));
+    }
+
+    @Override
+    public Mono<TaskCount> count(TaskQuery query) {
+        return keepTransaction(immediate.count(query));
+    }
+
+    @Override
     public Flux<ScheduledJob> list() {
         return outbox.keepTransaction(immediate.list());
     }

@@ -30,6 +30,7 @@ final class ObservationReference {
             | `inlay.jobs.failures` | counter | `method` | The attempts on this instance that have failed or timed out. |
             | `inlay.jobs.lateness` | timer | `method` | The time from the due time to the start of the first attempt. |
             | `inlay.jobs.backlog` | gauge | `method` | The due jobs that wait for their turn, on all instances together. It is `NaN` if the scheduler does not report it, as with Dapr's. |
+            | `inlay.jobs.failed` | gauge | `method` | The [failed triggers](../jobs.md#failed-triggers) that are kept, on all instances together. It is `NaN` as the backlog is. |
             | `inlay.jobs.last.success` | gauge | `method` | The end of the latest successful run on any instance, in seconds since the epoch. It is `NaN` if the instance knows of none. |
             | `inlay.triggers.failed` | counter | `kind` | [Triggers that have used up their attempts](../jobs.md#failed-triggers). The kind is `job` or `reminder`. Both series exist from the start. |
             | `inlay.pubsub.dead.letters` | counter | `component`, `operation` | Events that Inlay has published to a dead letter topic. The operation is the topic of the subscription. Events that a broker moves to its own dead letter queue are not counted. |

@@ -52,7 +52,7 @@ final class SchedulerServer implements SmartLifecycle {
     private static final Duration METRICS_INTERVAL = Duration.ofSeconds(1);
     private static final Duration TRIM_INTERVAL = Duration.ofMinutes(1);
 
-    /** Of all applications together: a quarter of the chart's volume. */
+    /** Of all applications together, in a file: a quarter of the chart's volume. */
     private static final Retention ALL_FAILED = new Retention(100_000, 256 << 20);
 
     /** Dapr's keep-alive, by which a sidecar that has disappeared is detected. */
@@ -170,7 +170,8 @@ final class SchedulerServer implements SmartLifecycle {
         return ExpiryCleanup.repeat(
                 TRIM_INTERVAL,
                 Mono.defer(() -> store.failedTriggers()
-                        .trim(JobKeys.FAILED, ALL_FAILED, clock.time().now())
+                        .trim(JobKeys.FAILED, Retention.PER_METHOD, clock.time().now())
+                        .then(store.isShared() ? Mono.empty() : store.failedTriggers().limitAll(ALL_FAILED))
                         .then(store.documents().expire(clock.time().now()))),
                 time);
     }

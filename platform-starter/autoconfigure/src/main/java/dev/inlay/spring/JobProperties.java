@@ -1,9 +1,11 @@
 package dev.inlay.spring;
 
 import dev.inlay.job.internal.control.HistoryLimits;
+import dev.inlay.job.internal.store.RetentionRules;
 import java.time.Duration;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
+import org.springframework.boot.context.properties.bind.ConstructorBinding;
 import org.springframework.boot.context.properties.bind.DefaultValue;
 import org.springframework.util.unit.DataSize;
 
@@ -18,13 +20,16 @@ import org.springframework.util.unit.DataSize;
  * @param workers Maximum number of calls of all job methods together that this instance runs at a time. By default, only each
  *     method has a limit.
  * @param history Limits of the history of runs.
+ * @param failedRetention How long a failed task, job or reminder is kept unless it is retried or discarded: a duration such as 30d, or
+ *     forever. By default, each method keeps at most 10,000 for seven days, but with inlay.defaults=3 all of them forever.
  */
 public record JobProperties(
         @Nullable Boolean springCron,
         @DefaultValue("*") List<String> include,
         @DefaultValue List<String> exclude,
         @Nullable Integer workers,
-        @DefaultValue History history) {
+        @DefaultValue History history,
+        @Nullable String failedRetention) {
 
     static final JobProperties DEFAULTS = new JobProperties(
             null,
@@ -33,21 +38,44 @@ public record JobProperties(
             null,
             new History(HistoryLimits.DEFAULT.maxAge(), DataSize.ofBytes(HistoryLimits.DEFAULT.maxBytes())));
 
-    /** @throws IllegalArgumentException if the number of workers is not positive */
+    /** @throws IllegalArgumentException if the number of workers is not positive, or the retention is invalid */
+    @ConstructorBinding
     public JobProperties {
         if (workers != null && workers < 1) {
             throw new IllegalArgumentException(
                     "workers is " + workers + " (expected: at least 1; to run no jobs, set inlay.jobs.exclude=*)");
         }
+        if (failedRetention != null) {
+            RetentionRules.Rule.parse("failed-retention", failedRetention);
+        }
+    }
+
+    /** Creates settings with the default retention. */
+    public JobProperties(
+            @Nullable Boolean springCron, List<String> include, List<String> exclude, @Nullable Integer workers, History history) {
+        this(springCron, include, exclude, workers, history, null);
     }
 
     /**
      * Limits of the history of the runs of jobs.
      *
      * @param maxAge How long a run of a job is kept in the history.
-     * @param maxSize Maximum size of the history of each job method; 0 keeps no runs.
+     * @param maxSize Maximum size of the history of each job method; 0 keeps no runs. The successes of tasks with a key or a
+     *     label get ten times this size in addition.
+     * @param arguments Whether the history keeps up to 256 bytes of the arguments of each task that has succeeded. Defaults to false,
+     *     but to true with inlay.defaults=3.
      */
     public record History(
             @DefaultValue("7d") Duration maxAge,
-            @DefaultValue("2MB") DataSize maxSize) {}
+            @DefaultValue("2MB") DataSize maxSize,
+            @DefaultValue("false") boolean arguments) {
+
+        @ConstructorBinding
+        public History {}
+
+        /** Creates limits for a history without arguments. */
+        public History(Duration maxAge, DataSize maxSize) {
+            this(maxAge, maxSize, false);
+        }
+    }
 }

@@ -25,7 +25,7 @@ final class JobControlEndpoints implements HttpBlock {
     private static final String ALL = "v1.0-alpha1/jobs/-";
 
     private static final String ONE = "v1.0-alpha1/jobs/{name}";
-    private static final int DEFAULT_LIMIT = 20;
+    static final int DEFAULT_LIMIT = 20;
 
     private final ApiBackend backend;
 
@@ -48,6 +48,8 @@ final class JobControlEndpoints implements HttpBlock {
                         call -> list("paused", jobs().paused(), JsonGenerator::writeString)),
                 route("SummarizeJobs", "GET", ALL + "/summary", this::summarize),
                 route("SearchJobs", "GET", ALL + "/search", this::search),
+                route("SearchTasks", "GET", ALL + "/tasks", call -> TaskSearchEndpoints.search(jobs(), call)),
+                route("CountTasks", "GET", ALL + "/tasks/count", call -> TaskSearchEndpoints.count(jobs(), call)),
                 route(
                         "ListRunningJobs",
                         "GET",
@@ -140,7 +142,7 @@ final class JobControlEndpoints implements HttpBlock {
                 .map(page -> object(page, JobControlResponses::writePage));
     }
 
-    private static String text(Call call, String parameter) {
+    static String text(Call call, String parameter) {
         return Objects.requireNonNullElse(call.query(parameter), "");
     }
 }

@@ -9,8 +9,9 @@ import org.jspecify.annotations.Nullable;
  *
  * @param reason why it did not succeed, as one short line; empty if that is not known
  * @param retry what the method says about the retry of a failed attempt; null if the failure policy of the job decides
+ * @param stackTrace for the failed trigger; empty if it is not known, or if another attempt follows
  */
-public record Outcome(Kind kind, String reason, @Nullable RetryDecision retry) {
+public record Outcome(Kind kind, String reason, @Nullable RetryDecision retry, String stackTrace) {
 
     public static final Outcome SUCCEEDED = new Outcome(Kind.SUCCEEDED, "");
     public static final Outcome COMMITTED = new Outcome(Kind.COMMITTED, "");
@@ -22,6 +23,7 @@ public record Outcome(Kind kind, String reason, @Nullable RetryDecision retry) {
     public static final Outcome DECLARED_ELSEWHERE = declined("another instance has declared its schedule");
 
     private static final int MAX_REASON = 300;
+    private static final int MAX_STACK_TRACE = 6000;
 
     /** What it means for the attempts of the trigger. */
     public enum Kind {
@@ -51,10 +53,19 @@ public record Outcome(Kind kind, String reason, @Nullable RetryDecision retry) {
                     .replaceAll("[\\p{Cc}\\p{Cs}]+", " ")
                     .strip();
         }
+        if (stackTrace.length() > MAX_STACK_TRACE) {
+            // The root cause is at the end.
+            stackTrace = stackTrace.substring(0, MAX_STACK_TRACE / 2) + "\n\t…\n"
+                    + stackTrace.substring(stackTrace.length() - MAX_STACK_TRACE / 2);
+        }
     }
 
     /** @param delay the back-off; null if there is no retry */
     public record RetryDecision(@Nullable Duration delay) {}
+
+    public Outcome(Kind kind, String reason, @Nullable RetryDecision retry) {
+        this(kind, reason, retry, "");
+    }
 
     public Outcome(Kind kind, String reason) {
         this(kind, reason, null);

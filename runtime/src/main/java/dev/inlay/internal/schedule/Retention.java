@@ -9,7 +9,8 @@ import java.time.Duration;
  */
 public record Retention(int count, long bytes) {
 
+    /** Unless the application sets a retention. */
     public static final Duration MAX_AGE = Duration.ofDays(7);
 
-    public static final Retention PER_APPLICATION = new Retention(10_000, 64 << 20);
+    public static final Retention PER_METHOD = new Retention(10_000, 64 << 20);
 }

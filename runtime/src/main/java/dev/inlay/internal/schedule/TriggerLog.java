@@ -71,10 +71,9 @@ public final class TriggerLog {
     /** @param job see {@link #nameOf} */
     public static void usedUp(String job, Outcome outcome) {
         LOG.error(
-                "{} has failed in its last attempt. The trigger is kept for up to {} days, and can be retried in the dashboard"
+                "{} has failed in its last attempt. The trigger is kept, and can be retried in the dashboard"
                         + " or with inlay jobs (see docs/jobs.md#failed-triggers). The reason: {}",
                 job,
-                Retention.MAX_AGE.toDays(),
                 outcome.reason().isEmpty() ? "the application has reported no reason" : outcome.reason());
     }
 
@@ -88,7 +87,16 @@ public final class TriggerLog {
 
     public static void discarded(int count) {
         if (count > 0) {
-            LOG.warn("Failed triggers were discarded, because they were too old or too many: {}", count);
+            LOG.warn("Failed triggers were discarded, because they were too old or too many for their method (see docs/jobs.md#failed-triggers): {}", count);
         }
+    }
+
+    public static void manyFailed(String method, String appId, long count) {
+        LOG.warn(
+                "The job method '{}' of {} has {} failed triggers in the store (cure: retry or discard them in the dashboard or with"
+                        + " inlay jobs, or set inlay.jobs.failed-retention)",
+                method,
+                appId,
+                count);
     }
 }

@@ -16,6 +16,9 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.stream.Stream;
+import java.util.Spliterator;
+import java.util.Spliterators;
+import java.util.stream.StreamSupport;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -112,7 +115,7 @@ final class JobTable {
 
     /** The entries from this key on, in the order of their keys. */
     Stream<Entry> from(String key) {
-        return entries.tailMap(key, true).values().stream();
+        return lazily(entries.tailMap(key, true).values());
     }
 
     List<Entry> withPrefix(String prefix) {
@@ -205,5 +208,25 @@ final class JobTable {
     @Nullable Instant oldestParked(String target) {
         NavigableSet<Entry> queue = parked.getOrDefault(target, Collections.emptyNavigableSet());
         return queue.isEmpty() ? null : queue.first().at();
+    }
+
+    /** The earliest first. */
+    Stream<Entry> scheduled() {
+        return lazily(scheduled);
+    }
+
+    /** The entries that are parked for a target, the earliest first. */
+    Stream<Entry> parkedFor(String target) {
+        return lazily(parked.getOrDefault(target, Collections.emptyNavigableSet()));
+    }
+
+    /** The targets for which entries are parked, in any order. */
+    Stream<String> targets() {
+        return parked.entrySet().stream().filter(queue -> !queue.getValue().isEmpty()).map(Map.Entry::getKey);
+    }
+
+    /** The own stream of a range counts all its elements first. */
+    static <T> Stream<T> lazily(Iterable<T> range) {
+        return StreamSupport.stream(Spliterators.spliteratorUnknownSize(range.iterator(), Spliterator.ORDERED), false);
     }
 }

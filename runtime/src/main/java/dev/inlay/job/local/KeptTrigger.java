@@ -2,6 +2,9 @@ package dev.inlay.job.local;
 
 import dev.inlay.codec.JsonCodec;
 import dev.inlay.internal.format.NewerFormatException;
+import dev.inlay.job.internal.store.FailedJobs;
+import dev.inlay.job.internal.store.FailureReport;
+import dev.inlay.job.internal.store.ListedData;
 import dev.inlay.scheduler.FailedTrigger;
 import dev.inlay.scheduler.Job;
 import dev.inlay.scheduler.JobData;
@@ -10,33 +13,36 @@ import java.time.Instant;
 import java.util.HexFormat;
 import java.util.Objects;
 import java.util.UUID;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A trigger whose attempts are used up.
  *
  * @param job its job, with the due time and the attempts of this trigger
+ * @param method see {@link FailedJobs#methodOf}
+ * @param reason see {@link FailureReport#text}
  * @param isRetried whether it is being delivered again, and therefore not listed
  */
-record KeptTrigger(String id, StoredJob job, Instant failed, String reason, boolean isRetried) {
+record KeptTrigger(String id, StoredJob job, String method, Instant failed, String reason, boolean isRetried) {
 
-    /** The JSON document. It has the version of jobs. */
-    record Document(String id, JobDocument job, Instant failed, String reason, boolean retried) {}
+    /** The JSON document. It has the version of jobs. Releases up to 29c4e4d7 have stored no method. */
+    record Document(String id, JobDocument job, @Nullable String method, Instant failed, String reason, boolean retried) {}
 
     /** The same for all triggers of one registration of a job. */
     static String idOf(StoredJob stored) {
         Job job = stored.job();
         String registration = stored.created() + " " + job.data().hashCode() + " " + StateJobStorage.name(job.key());
         UUID hash = UUID.nameUUIDFromBytes(registration.getBytes(StandardCharsets.UTF_8));
-        return HexFormat.of().toHexDigits(hash.getMostSignificantBits() ^ hash.getLeastSignificantBits());
+        return FailedJobs.id(job.key().name(), hash.getLeastSignificantBits());
     }
 
     KeptTrigger withNextId() {
-        String next = HexFormat.of().toHexDigits(HexFormat.fromHexDigitsToLong(id) + 1);
-        return new KeptTrigger(next, job, failed, reason, isRetried);
+        String next = FailedJobs.id(job.job().key().name(), HexFormat.fromHexDigitsToLong(id) + 1);
+        return new KeptTrigger(next, job, method, failed, reason, isRetried);
     }
 
     KeptTrigger retried() {
-        return new KeptTrigger(id, job, failed, reason, true);
+        return new KeptTrigger(id, job, method, failed, reason, true);
     }
 
     /** A job that is due at once, and only once. */
@@ -51,21 +57,13 @@ record KeptTrigger(String id, StoredJob job, Instant failed, String reason, bool
     }
 
     FailedTrigger listed() {
-        JobData data = job.job().data();
-        int size = data.value().length;
+        ListedData data = ListedData.of(job.job().data());
         return new FailedTrigger(
-                id,
-                job.job().key(),
-                job.due(),
-                failed,
-                job.attempts(),
-                reason,
-                size,
-                size > FailedTrigger.MAX_LISTED_DATA ? JobData.NONE : data);
+                id, job.job().key(), job.due(), failed, job.attempts(), FailureReport.parse(reason).reason(), data.bytes(), data.data());
     }
 
     byte[] encode() {
-        return JsonCodec.standard().encode(new Document(id, JobDocument.of(job), failed, reason, isRetried));
+        return JsonCodec.standard().encode(new Document(id, JobDocument.of(job), method, failed, reason, isRetried));
     }
 
     /** As {@link JobDocument#decode}. */
@@ -75,9 +73,11 @@ record KeptTrigger(String id, StoredJob job, Instant failed, String reason, bool
                 JsonCodec.standard().decode(json, Object.class),
                 JobDocument.VERSION);
         Document document = Objects.requireNonNull(JsonCodec.standard().decode(json, Document.class));
+        StoredJob job = document.job().stored();
         return new KeptTrigger(
                 Objects.requireNonNull(document.id(), "it has no id"),
-                document.job().stored(),
+                job,
+                Objects.requireNonNullElse(document.method(), FailedJobs.methodOf(job.job().key())),
                 Objects.requireNonNull(document.failed(), "it has no time"),
                 Objects.requireNonNull(document.reason(), "it has no reason"),
                 document.retried());

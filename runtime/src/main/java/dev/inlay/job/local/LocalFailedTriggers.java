@@ -1,9 +1,15 @@
 package dev.inlay.job.local;
 
+import dev.inlay.component.AppIdentity;
 import dev.inlay.error.ErrorMessages;
 import dev.inlay.internal.schedule.Retention;
 import dev.inlay.internal.schedule.TriggerLog;
+import dev.inlay.job.internal.store.DocumentStore;
 import dev.inlay.job.internal.store.FailedTriggerStore;
+import dev.inlay.job.internal.store.FailureGrowth;
+import dev.inlay.job.internal.store.QueueNames;
+import dev.inlay.job.internal.store.RetentionRules;
+import dev.inlay.job.internal.trigger.JobKeys;
 import dev.inlay.scheduler.FailedTriggers;
 import dev.inlay.time.TimeSource;
 import java.time.Duration;
@@ -14,8 +20,11 @@ import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -35,23 +44,37 @@ final class LocalFailedTriggers implements FailedTriggerStore {
     /** Each write encodes the data of its trigger. */
     private static final int PARALLEL_WRITES = 4;
 
+    /** While the memory is full, a method may still use this share of it, so that it keeps its failures beside a flood of others. */
+    private static final int MIN_SHARE = 16;
+
     private final JobTable table;
+    private final FailedTable failed;
     private final StateDocuments storage;
+    private final Supplier<DocumentStore> documents;
+    private final String prefix;
     private final Retention retention;
     private final TimeSource time;
     private final LatestWrites<String> writes = new LatestWrites<>(this::store);
     private final Disposable.Swap expiry = Disposables.swap();
-
-    /** Oldest first. */
-    private final Map<String, KeptTrigger> failed = new LinkedHashMap<>();
-
+    private final FailureGrowth growth = new FailureGrowth();
     private final Map<String, KeptTrigger> retried = new LinkedHashMap<>();
-    private long failedBytes;
+    private volatile RetentionRules rules = RetentionRules.DEFAULT;
     private @Nullable Instant expiryTime;
 
-    LocalFailedTriggers(JobTable table, StateDocuments storage, Retention retention, TimeSource time) {
+    /** @param retention the number for each method with a size limit, and the memory for all methods */
+    LocalFailedTriggers(
+            JobTable table,
+            FailedTable failed,
+            StateDocuments storage,
+            Supplier<DocumentStore> documents,
+            AppIdentity app,
+            Retention retention,
+            TimeSource time) {
         this.table = table;
+        this.failed = failed;
         this.storage = storage;
+        this.documents = documents;
+        this.prefix = JobKeys.failedOf(app.namespaceOrDefault(), app.appId());
         this.retention = retention;
         this.time = time;
     }
@@ -60,6 +83,8 @@ final class LocalFailedTriggers implements FailedTriggerStore {
     Mono<Void> load() {
         return storage.load(KeptTrigger::decode)
                 .collectSortedList(Comparator.comparing(KeptTrigger::failed))
+                .filter(stored -> !stored.isEmpty())
+                .delayUntil(stored -> RetentionRules.read(documents.get(), prefix).doOnNext(found -> rules = found))
                 .flatMap(stored -> {
                     synchronized (table) {
                         stored.forEach(this::put);
@@ -68,8 +93,15 @@ final class LocalFailedTriggers implements FailedTriggerStore {
                 });
     }
 
+    @Override
+    public Mono<Void> retain(String ignored, RetentionRules own) {
+        return Mono.defer(() -> own.mergeInto(documents.get(), prefix))
+                .doOnNext(merged -> rules = merged)
+                .then(trim());
+    }
+
     /**
-     * Keeps a trigger in place of an earlier one with its id, or under the next id while that one is retried. Completes when it is
+     * Keeps a trigger in place of an earlier one of its registration, or under the next id while that one is retried. Completes when it is
      * stored.
      *
      * @param isRetry whether it is that retry which has failed
@@ -77,14 +109,31 @@ final class LocalFailedTriggers implements FailedTriggerStore {
     Mono<Void> keep(KeptTrigger trigger, boolean isRetry) {
         return Mono.defer(() -> {
             KeptTrigger kept = trigger;
+            List<String> evicted;
             synchronized (table) {
-                while (!isRetry && retried.containsKey(kept.id())) {
+                while (!isRetry && isTaken(kept)) {
                     kept = kept.withNextId();
                 }
                 put(kept);
+                evicted = removeOldest(kept.method(), oldest -> isMemoryFull(oldest.method()));
+                growth.counted(QueueNames.failed(prefix, kept.method()), failed.size(kept.method()), time.now());
             }
-            return writes.write(kept.id()).then(trim());
+            return writes.write(kept.id()).then(discarded(evicted)).then(trim());
         });
+    }
+
+    private boolean isTaken(KeptTrigger trigger) {
+        KeptTrigger other = failed.get(trigger.id());
+        return retried.containsKey(trigger.id())
+                || (other != null
+                        && !(other.job().created().equals(trigger.job().created())
+                                && other.job().job().key().equals(trigger.job().job().key())));
+    }
+
+    private boolean isMemoryFull(String method) {
+        return failed.bytes() > retention.bytes()
+                && failed.size(method) > 1
+                && failed.bytes(method) > retention.bytes() / MIN_SHARE;
     }
 
     /** A retry has succeeded. */
@@ -99,37 +148,41 @@ final class LocalFailedTriggers implements FailedTriggerStore {
 
     /** The first failed triggers with greater keys. The caller holds the lock. */
     List<KeptTrigger> after(String key, int limit) {
-        return failed.values().stream()
-                .filter(trigger -> LocalJobKeys.ofFailed(trigger.id()).compareTo(key) > 0)
-                .sorted(Comparator.comparing(KeptTrigger::id))
-                .limit(limit)
-                .toList();
+        String id = LocalJobKeys.failedId(key);
+        return id != null || key.compareTo(JobKeys.FAILED) < 0 ? failed.from(id == null ? "" : id + "\0", limit) : List.of();
     }
 
-    @Override
-    public Mono<FailedTriggers.Page> list(String prefix, int limit, Instant now) {
+    private <T> Mono<T> afterTrim(Instant now, Supplier<T> read) {
         return trim(prefix, retention, now).then(Mono.fromSupplier(() -> {
-            List<KeptTrigger> all;
             synchronized (table) {
-                all = select(null);
+                return read.get();
             }
-            Collections.reverse(all);
-            return new FailedTriggers.Page(
-                    all.size(),
-                    all.stream()
-                            .limit(Math.min(limit, FailedTriggers.MAX_LISTED))
-                            .map(KeptTrigger::listed)
-                            .toList());
         }));
     }
 
     @Override
-    public Mono<Integer> retry(String prefix, @Nullable String id, Instant now) {
+    public Mono<FailedTriggers.Page> list(String ignored, int limit, Instant now) {
+        return afterTrim(
+                now,
+                () -> new FailedTriggers.Page(
+                        failed.size(),
+                        failed.newest(Math.min(limit, FailedTriggers.MAX_LISTED)).stream()
+                                .map(KeptTrigger::listed)
+                                .toList()));
+    }
+
+    @Override
+    public Mono<List<String>> queues(String ignored, Instant now) {
+        return afterTrim(now, () -> failed.methods().stream().map(method -> QueueNames.failed(prefix, method)).toList());
+    }
+
+    @Override
+    public Mono<Integer> retry(String ignored, @Nullable String id, Instant now) {
         return change("stored", id, trigger -> put(trigger.retried()));
     }
 
     @Override
-    public Mono<Integer> discard(String prefix, @Nullable String id, Instant now) {
+    public Mono<Integer> discard(String ignored, @Nullable String id, Instant now) {
         return change("deleted", id, trigger -> remove(trigger.id()));
     }
 
@@ -156,7 +209,9 @@ final class LocalFailedTriggers implements FailedTriggerStore {
 
     private List<KeptTrigger> select(@Nullable String id) {
         if (id == null) {
-            return new ArrayList<>(failed.values());
+            List<KeptTrigger> all = new ArrayList<>(failed.newest(failed.size()));
+            Collections.reverse(all);
+            return all;
         }
         KeptTrigger found = failed.get(id);
         return found == null ? List.of() : List.of(found);
@@ -168,66 +223,71 @@ final class LocalFailedTriggers implements FailedTriggerStore {
             retried.put(trigger.id(), trigger);
             table.putScheduled(LocalJobKeys.ofFailed(trigger.id()), trigger.asRetry(time.now()));
         } else {
-            failed.put(trigger.id(), trigger);
-            failedBytes += trigger.bytes();
+            failed.add(trigger);
         }
     }
 
     private void remove(String id) {
-        KeptTrigger removed = failed.remove(id);
-        if (removed != null) {
-            failedBytes -= removed.bytes();
-        }
+        failed.remove(id);
         retried.remove(id);
         table.remove(LocalJobKeys.ofFailed(id));
     }
 
     private Mono<Void> trim() {
-        return Mono.defer(() -> trim("", retention, time.now()));
+        return Mono.defer(() -> trim(prefix, retention, time.now()));
     }
 
-    /** What cannot be deleted from the storage is discarded after the next start. */
     @Override
-    public Mono<Void> trim(String prefix, Retention limits, Instant now) {
+    public Mono<Void> trim(String ignored, Retention limits, Instant now) {
         return Mono.defer(() -> {
-            List<String> discarded = new ArrayList<>();
+            List<String> removed = new ArrayList<>();
             synchronized (table) {
-                for (KeptTrigger oldest = oldestExcess(limits, now);
-                        oldest != null;
-                        oldest = oldestExcess(limits, now)) {
-                    remove(oldest.id());
-                    discarded.add(oldest.id());
-                }
+                failed.methods().forEach(method -> removed.addAll(removeOldest(method, oldest -> isExcess(oldest, limits, now))));
                 setExpiry();
             }
-            TriggerLog.discarded(discarded.size());
-            return write(discarded)
-                    .doOnError(error -> LOG.warn("Failed triggers cannot be deleted: {}", ErrorMessages.of(error)))
-                    .onErrorComplete();
+            return discarded(removed);
         });
     }
 
-    private @Nullable KeptTrigger oldestExcess(Retention limits, Instant now) {
-        if (failed.isEmpty()) {
-            return null;
+    private List<String> removeOldest(String method, Predicate<KeptTrigger> isExcess) {
+        List<String> removed = new ArrayList<>();
+        for (KeptTrigger oldest = failed.oldest(method); oldest != null && isExcess.test(oldest); oldest = failed.oldest(method)) {
+            remove(oldest.id());
+            removed.add(oldest.id());
         }
-        KeptTrigger oldest = failed.values().iterator().next();
-        boolean isTooMuch = failed.size() > limits.count() || (failed.size() > 1 && failedBytes > limits.bytes());
-        return isTooMuch || !endOf(oldest).isAfter(now) ? oldest : null;
+        return removed;
     }
 
-    private static Instant endOf(KeptTrigger trigger) {
-        return trigger.failed().plus(Retention.MAX_AGE);
+    /** What cannot be deleted from the storage is discarded after the next start. */
+    private Mono<Void> discarded(List<String> ids) {
+        TriggerLog.discarded(ids.size());
+        return write(ids)
+                .doOnError(error -> LOG.warn("Failed triggers cannot be deleted: {}", ErrorMessages.of(error)))
+                .onErrorComplete();
     }
 
-    /** A timer that is too early for the oldest trigger sets the next one. */
+    private boolean isExcess(KeptTrigger oldest, Retention limits, Instant now) {
+        int count = failed.size(oldest.method());
+        boolean isTooMuch = count > limits.count() || (count > 1 && failed.bytes(oldest.method()) > Retention.PER_METHOD.bytes());
+        return (isTooMuch && rules.of(oldest.method()).hasSizeLimit()) || !endOf(oldest).isAfter(now);
+    }
+
+    private Instant endOf(KeptTrigger trigger) {
+        Duration maxAge = rules.of(trigger.method()).maxAge();
+        return maxAge == null ? Instant.MAX : trigger.failed().plus(maxAge);
+    }
+
+    /** A timer that is too early for the oldest triggers sets the next one. */
     private void setExpiry() {
-        if (expiryTime != null || failed.isEmpty() || expiry.isDisposed()) {
-            return;
+        Instant first = failed.methods().stream()
+                .map(method -> endOf(Objects.requireNonNull(failed.oldest(method))))
+                .min(Comparator.naturalOrder())
+                .orElse(Instant.MAX);
+        if (first.isBefore(Objects.requireNonNullElse(expiryTime, Instant.MAX)) && !expiry.isDisposed()) {
+            expiryTime = first;
+            long millis = Math.max(0, Duration.between(time.now(), first).toMillis()) + 1;
+            expiry.update(time.detachedScheduler().schedule(this::expire, millis, TimeUnit.MILLISECONDS));
         }
-        expiryTime = endOf(failed.values().iterator().next());
-        long millis = Math.max(0, Duration.between(time.now(), expiryTime).toMillis()) + 1;
-        expiry.update(time.detachedScheduler().schedule(this::expire, millis, TimeUnit.MILLISECONDS));
     }
 
     private void expire() {
@@ -240,7 +300,7 @@ final class LocalFailedTriggers implements FailedTriggerStore {
     private Mono<Void> store(String id) {
         KeptTrigger current;
         synchronized (table) {
-            current = failed.containsKey(id) ? failed.get(id) : retried.get(id);
+            current = retried.containsKey(id) ? retried.get(id) : failed.get(id);
         }
         return current == null ? storage.delete(id) : storage.save(id, current::encode);
     }
@@ -250,7 +310,6 @@ final class LocalFailedTriggers implements FailedTriggerStore {
         synchronized (table) {
             failed.clear();
             retried.clear();
-            failedBytes = 0;
             expiryTime = null;
         }
     }

@@ -7,7 +7,9 @@ import dev.inlay.error.ErrorMessages;
 import dev.inlay.internal.schedule.NextAttempt;
 import dev.inlay.internal.schedule.Progress;
 import dev.inlay.job.internal.store.DocumentStore;
+import dev.inlay.job.internal.store.FailedJobs;
 import dev.inlay.job.internal.store.FailedTriggerStore;
+import dev.inlay.job.internal.store.JobListing;
 import dev.inlay.job.internal.store.JobStore;
 import dev.inlay.job.internal.store.QueuedJob;
 import dev.inlay.job.internal.store.Replica;
@@ -53,6 +55,7 @@ final class LocalJobStore implements JobStore {
     private final JobTable table = new JobTable();
     private final LatestWrites<String> writes = new LatestWrites<>(this::write);
     private final LocalFailedTriggers failed;
+    private final JobListing listing;
     private final AtomicBoolean isStorageFailing = new AtomicBoolean();
     private final Supplier<DocumentStore> newDocuments;
     private @Nullable DocumentStore documents;
@@ -71,7 +74,9 @@ final class LocalJobStore implements JobStore {
         this.limits = limits;
         this.messages = new LocalJobMessages(app);
         this.restored = restored;
-        this.failed = new LocalFailedTriggers(table, failedStorage, limits.failed(), time);
+        FailedTable kept = new FailedTable();
+        this.failed = new LocalFailedTriggers(table, kept, failedStorage, this::documents, app, limits.failed(), time);
+        this.listing = new LocalJobListing(table, kept, messages);
     }
 
     /** Replaces what is in memory by all that is stored, whatever the limits say: it has been accepted. */
@@ -310,7 +315,7 @@ final class LocalJobStore implements JobStore {
     }
 
     @Override
-    public Mono<Void> fail(Trigger trigger, @Nullable NextAttempt next, Instant now, String reason) {
+    public Mono<Void> fail(Trigger trigger, @Nullable NextAttempt next, Instant now, String report) {
         String retryOf = LocalJobKeys.failedId(trigger.key());
         Progress progress = trigger.progress();
         return end(trigger, next, job -> {
@@ -318,7 +323,7 @@ final class LocalJobStore implements JobStore {
                     job, progress.created(), progress.due(), progress.triggered(), progress.failures() + 1);
             String id = retryOf == null ? KeptTrigger.idOf(last) : retryOf;
             // In this order, a crash in between repeats the trigger instead of losing it.
-            return logFailure(failed.keep(new KeptTrigger(id, last, now, reason, false), retryOf != null)
+            return logFailure(failed.keep(new KeptTrigger(id, last, FailedJobs.methodOf(trigger), now, report, false), retryOf != null)
                     .then(retryOf == null ? writes.write(trigger.key()) : Mono.empty()));
         });
     }
@@ -352,6 +357,11 @@ final class LocalJobStore implements JobStore {
     @Override
     public FailedTriggerStore failedTriggers() {
         return failed;
+    }
+
+    @Override
+    public JobListing listing() {
+        return listing;
     }
 
     @Override

@@ -20,9 +20,7 @@ record LocalLimits(long jobs, long inProgress, long listed, Retention failed) {
     private static final int OVERHEAD = 400;
 
     static LocalLimits ofHeap(long heap) {
-        Retention usual = Retention.PER_APPLICATION;
-        return new LocalLimits(
-                heap / 3, heap / 32, heap / 16, new Retention(usual.count(), Math.min(usual.bytes(), heap / 12)));
+        return new LocalLimits(heap / 3, heap / 32, heap / 16, new Retention(Retention.PER_METHOD.count(), heap / 12));
     }
 
     /** @throws JobSchedulerException if the jobs would grow past their limit */

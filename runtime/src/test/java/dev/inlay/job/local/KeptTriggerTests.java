@@ -44,6 +44,7 @@ class KeptTriggerTests {
                 .isEqualTo(new KeptTrigger(
                         "e0c8abb3de67be90",
                         new StoredJob(job, Instant.parse("2026-12-26T02:50:28.758522212Z"), Instant.parse(due), 0, 2),
+                        "(actor T)",
                         Instant.parse("2026-12-26T02:50:29.214122611Z"),
                         "error invoke actor method: error from actor service: (500) \"out of paper\"",
                         false));

@@ -21,6 +21,7 @@ import java.time.ZoneOffset;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
+import java.util.Set;
 import org.junit.jupiter.api.Test;
 import reactor.core.publisher.Mono;
 import reactor.core.publisher.Sinks;
@@ -138,6 +139,21 @@ class LocalLimitsTests {
             advance(10);
         }
         assertThat(failed()).containsExactly("f");
+    }
+
+    @Test
+    void aMethodThatFillsTheMemoryEvictsOnlyItsOwnFailedTriggers() {
+        respond(Mono.error(new IllegalStateException("no")));
+        JobKey payout = new JobKey(JobTarget.actor("Account", "1"), "payout");
+        scheduler.deliverReminders(Set.of("Account"), job -> Mono.error(new IllegalStateException("no")));
+        scheduler.schedule(new Job(payout, null, "0s", null, null, JobData.NONE, null), true).block();
+        advance(10);
+        for (String name : List.of("a", "b", "c", "d")) {
+            schedule(name, 200 * KIB);
+            advance(10);
+        }
+
+        assertThat(failed()).containsExactly("d", "payout");
     }
 
     @Test

@@ -32,11 +32,7 @@ final class JobEncoding {
         return Micros.toInstant(HexFormat.fromHexDigitsToLong(digits) ^ Long.MIN_VALUE);
     }
 
-    /** Digits that sort the latest time first. */
-    static String invertedTime(Instant time) {
-        return HEX.toHexDigits(Micros.of(time) ^ Long.MAX_VALUE);
-    }
-
+    /** Reads digits that sort the latest time first, as the failed triggers of releases up to 29c4e4d7 have them. */
     static Instant invertedTime(String digits) {
         return Micros.toInstant(HexFormat.fromHexDigitsToLong(digits) ^ Long.MAX_VALUE);
     }

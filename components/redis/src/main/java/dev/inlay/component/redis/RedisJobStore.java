@@ -7,10 +7,12 @@ import dev.inlay.internal.schedule.Retention;
 import dev.inlay.job.internal.store.DocumentStore;
 import dev.inlay.job.internal.store.FailedJobs;
 import dev.inlay.job.internal.store.FailedTriggerStore;
+import dev.inlay.job.internal.store.JobListing;
 import dev.inlay.job.internal.store.JobStore;
 import dev.inlay.job.internal.store.KeyRange;
 import dev.inlay.job.internal.store.ListTooLongException;
 import dev.inlay.job.internal.store.QueueNames;
+import dev.inlay.job.internal.store.QueuedFailedTriggers;
 import dev.inlay.job.internal.store.QueuedJob;
 import dev.inlay.job.internal.store.Replica;
 import dev.inlay.job.internal.store.StoreException;
@@ -53,7 +55,7 @@ final class RedisJobStore implements JobStore {
 
     RedisJobStore(JobScript script) {
         this.script = script;
-        this.failed = new RedisFailedTriggers(script);
+        this.failed = new QueuedFailedTriggers(new RedisFailedQueues(script, listing()), listing(), documents());
     }
 
     @Override
@@ -277,26 +279,25 @@ final class RedisJobStore implements JobStore {
     }
 
     @Override
-    public Mono<Void> fail(Trigger trigger, @Nullable NextAttempt next, Instant now, String reason) {
-        return keep(trigger, trigger.generation(), next, now, reason)
-                .then(failed.trim(FailedJobs.prefixOf(trigger.job()), Retention.PER_APPLICATION, now));
+    public Mono<Void> fail(Trigger trigger, @Nullable NextAttempt next, Instant now, String report) {
+        return keep(trigger, trigger.generation(), next, now, report);
     }
 
-    private Mono<Void> keep(Trigger trigger, long id, @Nullable NextAttempt next, Instant now, String reason) {
+    private Mono<Void> keep(Trigger trigger, long number, @Nullable NextAttempt next, Instant now, String report) {
         return end(
                         "fail",
                         trigger,
                         next,
-                        FailedJobs.prefixOf(trigger.job()),
-                        FailedJobs.key(trigger, id),
-                        JobEncoding.invertedTime(now),
+                        FailedJobs.queueOf(trigger),
+                        FailedJobs.key(trigger, number),
+                        JobEncoding.time(now),
                         JobEncoding.identity(
                                 ThreadLocalRandom.current().nextLong(),
                                 0,
                                 trigger.progress().failures() + 1),
-                        FailedJobs.definition(trigger, reason).toByteArray())
+                        FailedJobs.definition(trigger, report).toByteArray())
                 .filter(ScriptReply::flag)
-                .flatMap(taken -> keep(trigger, id + 1, next, now, reason));
+                .flatMap(taken -> keep(trigger, number + 1, next, now, report));
     }
 
     @Override
@@ -335,5 +336,10 @@ final class RedisJobStore implements JobStore {
     @Override
     public DocumentStore documents() {
         return new RedisJobDocuments(script);
+    }
+
+    @Override
+    public JobListing listing() {
+        return new RedisJobListing(script);
     }
 }

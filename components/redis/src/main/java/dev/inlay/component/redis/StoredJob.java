@@ -28,14 +28,18 @@ record StoredJob(
     static List<StoredJob> allOf(ScriptReply reply) {
         List<StoredJob> jobs = new ArrayList<>();
         while (reply.hasNext()) {
-            String key = reply.text();
-            String at = reply.text();
-            ByteString body = UnsafeByteOperations.unsafeWrap(reply.bytes());
-            boolean hasData = reply.flag();
-            ByteString data = UnsafeByteOperations.unsafeWrap(reply.bytes());
-            jobs.add(new StoredJob(key, at, body, hasData ? data : null));
+            jobs.add(next(reply));
         }
         return jobs;
+    }
+
+    static StoredJob next(ScriptReply reply) {
+        String key = reply.text();
+        String at = reply.text();
+        ByteString body = UnsafeByteOperations.unsafeWrap(reply.bytes());
+        boolean hasData = reply.flag();
+        ByteString data = UnsafeByteOperations.unsafeWrap(reply.bytes());
+        return new StoredJob(key, at, body, hasData ? data : null);
     }
 
     static Any parseData(ByteString data) {

@@ -15,7 +15,9 @@ local jobs, data, names, queues, sizes, replicas, runs, documents, documentNames
 local run, seen = ARGV[2], tonumber(ARGV[3])
 
 local END = '\255'
-local SCHEDULED, OWN, PARKED, FAILED = 'scheduled', 'replica:' .. run, 'target:', 'failed:'
+local SCHEDULED, OWN, PARKED = 'scheduled', 'replica:' .. run, 'target:'
+-- What the queues of failed triggers begin with, also those of earlier releases (see QueueNames).
+local FAILED = 'fail'
 local PARKED_FOR_METHOD = 'replica:method:'
 local PAGE, PAGE_BYTES = 250, 1024 * 1024
 
@@ -113,12 +115,21 @@ local function named(prefix) return {set = names, from = '[' .. prefix, to = '('
 -- Those before a time; all without one.
 local function queued(queue, before) return {set = queues, from = '[' .. queue .. END, to = '(' .. queue .. END .. (before or END)} end
 
+-- A range can have 'skipped', a number of elements, and 'isBackward'.
+local function elementsOf(range, cursor, limit)
+  local skipped = cursor == '' and range.skipped or 0
+  if range.isBackward then
+    return redis.call('ZREVRANGEBYLEX', range.set, cursor == '' and range.to or '(' .. cursor, range.from, 'LIMIT', skipped, limit)
+  end
+  return redis.call('ZRANGEBYLEX', range.set, cursor == '' and range.from or '(' .. cursor, range.to, 'LIMIT', skipped, limit)
+end
+
 -- Visits a page of a range, and first adds the cursor of the next page to the reply: '' at the end.
 local function page(range, cursor, limit, visit)
   limit = math.min(limit, PAGE)
   local place, bytes = #reply + 1, 0
   add('')
-  for i, element in ipairs(first(range.set, cursor == '' and range.from or '(' .. cursor, range.to, limit)) do
+  for i, element in ipairs(elementsOf(range, cursor, limit)) do
     local job = resolve(range.set, element)
     if job then
       visit(job)
@@ -332,14 +343,45 @@ function operations.reschedule(key, identity, due)
   add(1)
 end
 
--- Failed triggers. Their times are inverted, so the newest is the first.
+-- Lists (see JobListing)
 
--- The result is whether a pending retry has the key for the copy; nothing is changed then.
-function operations.fail(key, identity, prefix, keptKey, failedAt, keptIdentity, definition, at, progress)
+local function listPage(range, cursor, limit, dataBytes)
+  page(range, cursor, limit, function(job)
+    add(job.queue)
+    describe(job, tonumber(dataBytes))
+  end)
+end
+
+function operations.queues(prefix)
+  for _, queue in ipairs(queuesOf(prefix)) do add(queue) end
+end
+
+function operations.inQueue(cursor, queue, limit, dataBytes, time, skipped, isBackward)
+  local range = queued(queue, isBackward == 'true' and time .. END or nil)
+  range.skipped, range.isBackward = skipped, isBackward == 'true'
+  if not range.isBackward then range.from = range.from .. time end
+  listPage(range, cursor, limit, dataBytes)
+end
+
+function operations.inQueues(cursor, prefix, limit, dataBytes)
+  listPage({set = queues, from = '[' .. prefix, to = '(' .. prefix .. END .. END}, cursor, limit, dataBytes)
+end
+
+function operations.withPrefix(cursor, prefix, limit, dataBytes) listPage(named(prefix), cursor, limit, dataBytes) end
+
+function operations.countQueue(queue)
+  local range = queued(queue)
+  add(redis.call('ZLEXCOUNT', queues, range.from, range.to))
+end
+
+-- Failed triggers (see FailedQueues)
+
+-- The result is whether a pending retry or another registration has the key for the copy; nothing is changed then.
+function operations.fail(key, identity, queue, keptKey, failedAt, keptIdentity, definition, at, progress)
   local job = claimed(key, identity)
   if job then
-    local earlier, queue = find(keptKey), FAILED .. prefix
-    if keptKey ~= key and earlier and earlier.queue ~= queue then return add(1) end
+    local earlier = find(keptKey)
+    if keptKey ~= key and earlier and (earlier.queue ~= queue or earlier.body:sub(49, 64) ~= job.body:sub(49, 64)) then return add(1) end
     local body = keptIdentity .. job.body:sub(33, 72) .. definition
     store({key = keptKey, queue = queue, at = failedAt, body = body}, redis.call('HGET', data, key), earlier)
     if keptKey ~= key then finish(job, at, progress) end
@@ -348,55 +390,34 @@ function operations.fail(key, identity, prefix, keptKey, failedAt, keptIdentity,
   add(0)
 end
 
-function operations.countFailed(prefix, tooOld)
-  local range = queued(FAILED .. prefix, tooOld)
-  add(redis.call('ZLEXCOUNT', queues, range.from, range.to))
+function operations.oldest(cursor, queue, latest, limit)
+  page(queued(queue, latest .. END), cursor, limit, function(job) add(job.key, size(job)) end)
 end
 
-function operations.listFailed(cursor, prefix, tooOld, limit, dataBytes)
-  page(queued(FAILED .. prefix, tooOld), cursor, limit, describer(dataBytes))
+function operations.bytes(queue) add(redis.call('HGET', sizes, queue) or 0) end
+
+-- The job with a key, if it is in the queue. The result is whether it is.
+local function kept(queue, key, latest)
+  local job = find(key)
+  -- Lua compares texts by the locale, so the set compares the times.
+  local isKept = job and job.queue == queue and first(queues, '[' .. entry(job), queued(queue, latest and latest .. END).to, 1)[1]
+  add(isKept and 1 or 0)
+  return isKept and job
 end
 
--- Visits a page of all, or the one with an id. The result is the cursor, and how many.
-local function changeFailed(cursor, prefix, tooOld, id, change)
-  local range, count = queued(FAILED .. prefix, tooOld), 0
-  local function visit(job)
-    change(job)
-    count = count + 1
-  end
-  if id then
-    local job = find(prefix .. id)
-    if job and job.queue == FAILED .. prefix and first(queues, '[' .. entry(job), range.to, 1)[1] then visit(job) end
-    add('')
-  else
-    page(range, cursor, PAGE, visit)
-  end
-  add(count)
+function operations.adopt(queue, key, newQueue, failedAt)
+  local job = kept(queue, key)
+  if job then move(job, newQueue, failedAt) end
 end
 
-function operations.retry(cursor, prefix, tooOld, now, id)
-  changeFailed(cursor, prefix, tooOld, id, function(job)
-    move(job, SCHEDULED, now, job.body:sub(1, 24) .. '00000000' .. job.body:sub(33))
-  end)
+function operations.retry(queue, key, now)
+  local job = kept(queue, key)
+  if job then move(job, SCHEDULED, now, job.body:sub(1, 24) .. '00000000' .. job.body:sub(33)) end
 end
 
-function operations.discard(cursor, prefix, tooOld, id) changeFailed(cursor, prefix, tooOld, id, delete) end
-
--- The result is how many were deleted, and whether more may follow.
-function operations.trim(prefix, tooOld, maxCount, maxBytes)
-  local deleted = 0
-  for _, queue in ipairs(queuesOf(FAILED .. prefix)) do
-    local all = queued(queue)
-    local count = redis.call('ZLEXCOUNT', queues, all.from, all.to)
-    local kept = math.min(maxCount, redis.call('ZLEXCOUNT', queues, all.from, queued(queue, tooOld).to))
-    while count > kept or (count > 1 and (tonumber(redis.call('HGET', sizes, queue)) or 0) > tonumber(maxBytes)) do
-      if deleted == PAGE then return add(deleted, 1) end
-      local oldest = resolve(queues, redis.call('ZREVRANGEBYLEX', queues, all.to, all.from, 'LIMIT', 0, 1)[1])
-      if oldest then delete(oldest) end
-      count, deleted = count - 1, deleted + 1
-    end
-  end
-  add(deleted, 0)
+function operations.discard(queue, key, latest)
+  local job = kept(queue, key, latest)
+  if job then delete(job) end
 end
 
 -- Documents

@@ -15,7 +15,7 @@ record FailedTriggerActions(BlockingJobTable table, String namespace, Instant no
 
     @FunctionalInterface
     private interface Change {
-        int apply(String namespace, @Nullable String id, Instant now) throws SQLException;
+        int apply(@Nullable String id) throws SQLException;
     }
 
     /** Namespace, id, name of the job, due time, time of the failure, attempts, reason. */
@@ -31,27 +31,27 @@ record FailedTriggerActions(BlockingJobTable table, String namespace, Instant no
     }
 
     int retry(List<String> ids) throws SQLException {
-        return change(ids, table::retryFailed);
+        return change(ids, id -> table.retryFailed(namespace, id, now));
     }
 
     int discard(List<String> ids) throws SQLException {
-        return change(ids, table::discardFailed);
+        return change(ids, id -> table.discardFailed(namespace, id));
     }
 
     /** A wrong id changes nothing. */
     private int change(List<String> ids, Change change) throws SQLException {
         if (ids.equals(ALL)) {
-            return change.apply(namespace, null, now);
+            return change.apply(null);
         }
         for (String id : ids) {
-            if (!table.hasFailed(namespace, id, now)) {
+            if (!table.hasFailed(namespace, id)) {
                 throw new IllegalArgumentException("failed trigger '" + id + "' not found in namespace '" + namespace
                         + "' (expected: an id from the list of failed triggers)");
             }
         }
         int count = 0;
         for (String id : ids) {
-            count += change.apply(namespace, id, now);
+            count += change.apply(id);
         }
         return count;
     }

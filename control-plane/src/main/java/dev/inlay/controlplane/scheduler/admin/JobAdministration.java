@@ -134,7 +134,6 @@ public final class JobAdministration {
             case "list-failed" ->
                 table.scanFailed(
                         namespace,
-                        failed.now(),
                         (trigger, job) -> writeItem("failed-trigger", FailedTriggerActions.describe(trigger, job)));
             case "retry-failed" -> count += failed.retry(arguments);
             case "discard-failed" -> count += failed.discard(arguments);

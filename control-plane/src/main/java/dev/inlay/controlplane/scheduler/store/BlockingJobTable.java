@@ -3,7 +3,7 @@ package dev.inlay.controlplane.scheduler.store;
 import com.google.protobuf.Any;
 import dev.inlay.internal.schedule.Retention;
 import dev.inlay.internal.sql.Session;
-import dev.inlay.job.internal.sql.FailedRows;
+import dev.inlay.job.internal.sql.FailedStatements;
 import dev.inlay.job.internal.sql.JobStatements;
 import dev.inlay.job.internal.store.KeyRange;
 import dev.inlay.job.internal.trigger.JobKeys;
@@ -26,8 +26,11 @@ public final class BlockingJobTable implements AutoCloseable {
 
     private static final int PAGE_SIZE = 256;
 
+    /** Each page sorts the failed triggers of its application. */
+    private static final int FAILED_PAGE_SIZE = 5000;
+
     private final JobStatements jobs;
-    private final FailedRows failed;
+    private final FailedStatements failed;
     private final Session session;
 
     /** A job with its data; null if it has none. */
@@ -43,7 +46,7 @@ public final class BlockingJobTable implements AutoCloseable {
     public BlockingJobTable(String url, Properties credentials) throws SQLException {
         SchedulerConnector connector = new SchedulerConnector(url, credentials);
         jobs = new JobStatements(connector.scope());
-        failed = new FailedRows(connector.scope());
+        failed = new FailedStatements(connector.scope());
         session = connector.open();
     }
 
@@ -85,19 +88,25 @@ public final class BlockingJobTable implements AutoCloseable {
     }
 
     /** Visits the failed triggers of a namespace: an application at a time, newest first. */
-    public void scanFailed(String namespace, Instant now, FailedVisitor visitor) throws IOException, SQLException {
+    public void scanFailed(String namespace, FailedVisitor visitor) throws IOException, SQLException {
         KeyRange all = KeyRange.of(JobKeys.failedOf(namespace));
         String prefix = failed.firstApplication(session, all);
         while (prefix != null) {
-            for (FailedRows.Entry entry : failed.list(session, prefix, Retention.PER_APPLICATION.count(), false, now)) {
-                visitor.visit(entry.trigger(), entry.job());
-            }
+            int visited = 0;
+            List<FailedStatements.Entry> page;
+            do {
+                page = failed.list(session, prefix, visited, FAILED_PAGE_SIZE);
+                for (FailedStatements.Entry entry : page) {
+                    visitor.visit(entry.trigger(), entry.job());
+                }
+                visited += page.size();
+            } while (page.size() == FAILED_PAGE_SIZE);
             prefix = failed.firstApplication(session, all.after(prefix));
         }
     }
 
-    public boolean hasFailed(String namespace, String id, Instant now) throws SQLException {
-        return failed.count(session, JobKeys.failedOf(namespace), id, now) > 0;
+    public boolean hasFailed(String namespace, String id) throws SQLException {
+        return failed.exists(session, JobKeys.failedOf(namespace), id);
     }
 
     /** Returns the number of triggers that are due again. The id is null for all. */
@@ -106,8 +115,8 @@ public final class BlockingJobTable implements AutoCloseable {
     }
 
     /** Returns the number of deleted triggers. The id is null for all. */
-    public int discardFailed(String namespace, @Nullable String id, Instant now) throws SQLException {
-        return failed.discard(session, JobKeys.failedOf(namespace), id, now);
+    public int discardFailed(String namespace, @Nullable String id) throws SQLException {
+        return failed.discard(session, JobKeys.failedOf(namespace), id);
     }
 
     @Override

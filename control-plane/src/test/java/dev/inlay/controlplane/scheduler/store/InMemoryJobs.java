@@ -5,6 +5,7 @@ import dev.inlay.internal.schedule.NextAttempt;
 import dev.inlay.internal.schedule.Progress;
 import dev.inlay.job.internal.store.DocumentStore;
 import dev.inlay.job.internal.store.FailedTriggerStore;
+import dev.inlay.job.internal.store.JobListing;
 import dev.inlay.job.internal.store.JobStore;
 import dev.inlay.job.internal.store.KeyRange;
 import dev.inlay.job.internal.store.QueueNames;
@@ -267,6 +268,11 @@ public final class InMemoryJobs {
         @Override
         public FailedTriggerStore failedTriggers() {
             throw new UnsupportedOperationException("the model keeps no failed triggers");
+        }
+
+        @Override
+        public JobListing listing() {
+            throw new UnsupportedOperationException("the model is not searched");
         }
 
         @Override

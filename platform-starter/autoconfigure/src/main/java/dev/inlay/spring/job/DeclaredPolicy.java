@@ -3,6 +3,7 @@ package dev.inlay.spring.job;
 import dev.inlay.internal.call.AnnotationReader;
 import dev.inlay.internal.delivery.Backoff;
 import dev.inlay.job.internal.run.JobPolicy;
+import dev.inlay.job.internal.store.RetentionRules;
 import dev.inlay.spring.internal.call.SpringAnnotations;
 import dev.inlay.workflow.internal.typed.declaration.QueueSettings;
 import java.lang.annotation.Annotation;
@@ -34,6 +35,12 @@ final class DeclaredPolicy {
      */
     static JobPolicy of(Annotation annotation, int defaultAttempts, StringValueResolver texts) {
         return new DeclaredPolicy(annotation, texts).read(defaultAttempts);
+    }
+
+    /** Null if the annotation sets none. Fails as {@link #of} does. */
+    static RetentionRules.@Nullable Rule retentionOf(Annotation annotation, StringValueResolver texts) {
+        String text = new DeclaredPolicy(annotation, texts).text("failedRetention");
+        return text.isEmpty() ? null : RetentionRules.Rule.parse("failedRetention", text);
     }
 
     private JobPolicy read(int defaultAttempts) {

@@ -46,6 +46,10 @@ final class JobMeters {
                 .description("The due jobs that wait for their turn, on all instances")
                 .tags(tags)
                 .register(meters);
+        Gauge.builder("inlay.jobs.failed", this::failed)
+                .description("The failed triggers that are kept, on all instances")
+                .tags(tags)
+                .register(meters);
         Gauge.builder("inlay.jobs.last.success", this::lastSuccess)
                 .description("When the latest successful run has ended, on any instance")
                 .baseUnit("seconds")
@@ -80,6 +84,11 @@ final class JobMeters {
     private double backlog() {
         JobMethodStatus status = statuses.get(method);
         return status == null ? Double.NaN : (double) status.backlog();
+    }
+
+    private double failed() {
+        Long count = statuses.failed(method);
+        return count == null ? Double.NaN : (double) count;
     }
 
     private double lastSuccess() {

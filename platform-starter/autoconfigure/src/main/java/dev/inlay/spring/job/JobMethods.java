@@ -8,6 +8,7 @@ import dev.inlay.job.Job;
 import dev.inlay.job.JobOptions;
 import dev.inlay.job.internal.control.HistoryLimits;
 import dev.inlay.job.internal.run.JobRegistry;
+import dev.inlay.job.internal.store.RetentionRules;
 import dev.inlay.spring.InlayProperties;
 import dev.inlay.spring.JobProperties;
 import dev.inlay.spring.method.BeanMethod;
@@ -96,8 +97,13 @@ public final class JobMethods implements MethodKind<Job>, BeanFactoryAware {
     public void configure(InlayRuntime runtime) {
         BeanFactory factory = Objects.requireNonNull(beans);
         JobRegistry registry = runtime.client(JobRegistry.class);
-        JobProperties.History history =
-                factory.getBean(InlayProperties.class).jobs().history();
+        JobProperties settings = factory.getBean(InlayProperties.class).jobs();
+        JobProperties.History history = settings.history();
+        String retention = settings.failedRetention();
+        if (retention != null) {
+            registry.retention().setStandard(RetentionRules.Rule.parse("inlay.jobs.failed-retention", retention));
+        }
+        registry.setKeepsArguments(history.arguments());
         registry.setHistory(
                 new HistoryLimits(history.maxAge(), history.maxSize().toBytes()));
         factory.getBeanProvider(StoredContext.class).ifAvailable(registry::setContext);

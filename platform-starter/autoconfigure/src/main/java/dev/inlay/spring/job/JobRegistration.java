@@ -10,6 +10,7 @@ import dev.inlay.job.Durable;
 import dev.inlay.job.Job;
 import dev.inlay.job.JobClient;
 import dev.inlay.job.JobOptions;
+import dev.inlay.job.internal.control.JobInspection;
 import dev.inlay.job.internal.run.JobDefinition;
 import dev.inlay.job.internal.run.JobPolicy;
 import dev.inlay.job.internal.run.JobRegistry;
@@ -28,6 +29,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Supplier;
@@ -53,6 +55,7 @@ final class JobRegistration {
     private final StringValueResolver expressions;
     private final JobRegistry registry;
     private final JobClient client;
+    private final JobInspection inspection;
     private final TimeSource time;
     private final @Nullable Boolean springCron;
     private final MethodSelection selection;
@@ -73,6 +76,7 @@ final class JobRegistration {
         this.expressions = expressions;
         this.registry = runtime.client(JobRegistry.class);
         this.client = runtime.client(JobClient.class);
+        this.inspection = runtime.client(JobInspection.class);
         this.time = context.time();
         this.springCron = settings.springCron();
         this.selection = new MethodSelection(settings.include(), settings.exclude());
@@ -100,6 +104,8 @@ final class JobRegistration {
                 JobDefinition definition =
                         method.annotation() instanceof Job job ? ofJob(name, method, job) : ofDurable(name, method);
                 registry.add(definition, contracts.declare(method, definition));
+                Optional.ofNullable(DeclaredPolicy.retentionOf(method.annotation(), expressions))
+                        .ifPresent(rule -> registry.retention().set(definition.name(), rule));
             } catch (IllegalArgumentException | BeansException e) {
                 throw method.invalid("cannot be scheduled: " + ErrorMessages.of(e));
             }
@@ -112,7 +118,7 @@ final class JobRegistration {
             registry.setRecorder(recorder);
         }
         beans.getBeanProvider(MeterRegistry.class)
-                .ifUnique(meters -> JobMeters.bind(registry, new MethodStatuses(client, time), meters));
+                .ifUnique(meters -> JobMeters.bind(registry, new MethodStatuses(client, inspection, time), meters));
         selection.warnOfUnused(configurable);
         return schedules;
     }

@@ -4,10 +4,13 @@ import dev.inlay.error.ErrorMessages;
 import dev.inlay.internal.concurrent.RateLimit;
 import dev.inlay.job.JobClient;
 import dev.inlay.job.JobMethodStatus;
+import dev.inlay.job.internal.control.JobInspection;
 import dev.inlay.time.TimeSource;
 import java.time.Duration;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -25,11 +28,14 @@ final class MethodStatuses {
     private static final Duration TIMEOUT = Duration.ofSeconds(30);
 
     private final JobClient jobs;
+    private final JobInspection inspection;
     private final RateLimit refreshes;
     private final AtomicBoolean isReading = new AtomicBoolean();
     private volatile Map<String, JobMethodStatus> latest = Map.of();
+    private volatile Map<String, Long> failed = Map.of();
 
-    MethodStatuses(JobClient jobs, TimeSource time) {
+    MethodStatuses(JobClient jobs, JobInspection inspection, TimeSource time) {
+        this.inspection = inspection;
         this.jobs = jobs;
         this.refreshes = new RateLimit(MAX_AGE, time);
     }
@@ -42,10 +48,26 @@ final class MethodStatuses {
         return latest.get(method);
     }
 
+    /** The number of failed triggers of a method; null as for {@link #get}. */
+    @Nullable Long failed(String method) {
+        return get(method) == null ? null : failed.get(method);
+    }
+
+    /** A scheduler of an earlier release cannot count them, but has the other values. */
+    private Mono<Void> countFailed(Set<String> methods) {
+        return inspection
+                .countFailed()
+                .map(counts -> methods.stream().collect(Collectors.toMap(name -> name, name -> counts.getOrDefault(name, 0L))))
+                .onErrorReturn(Map.of())
+                .doOnNext(counts -> failed = counts)
+                .then();
+    }
+
     private void refresh() {
         Scheduler realTime = TimeSource.system().scheduler();
         Mono<Void> read = jobs.methods()
                 .collectMap(JobMethodStatus::name)
+                .delayUntil(statuses -> countFailed(statuses.keySet()))
                 .timeout(TIMEOUT, realTime)
                 .doOnError(
                         error -> LOG.debug("The state of the job methods cannot be read: {}", ErrorMessages.of(error)))

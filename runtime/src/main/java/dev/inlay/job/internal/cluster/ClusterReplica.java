@@ -23,7 +23,7 @@ import reactor.core.publisher.Mono;
 final class ClusterReplica extends EmbeddedTriggers {
 
     private static final Duration LEAVE_TIMEOUT = Duration.ofSeconds(2);
-    private static final Duration TRIM_INTERVAL = Duration.ofHours(1);
+    private static final Duration TRIM_INTERVAL = Duration.ofMinutes(1);
 
     private final JobStore store;
     private final AppIdentity app;
@@ -61,7 +61,7 @@ final class ClusterReplica extends EmbeddedTriggers {
                 .onBackpressureDrop()
                 .concatMap(
                         tick -> store.failedTriggers()
-                                .trim(failed, Retention.PER_APPLICATION, time.now())
+                                .trim(failed, Retention.PER_METHOD, time.now())
                                 .then(store.documents().expire(time.now()).onErrorComplete()),
                         0)
                 .subscribe());

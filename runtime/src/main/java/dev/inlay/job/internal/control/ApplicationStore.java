@@ -1,9 +1,11 @@
 package dev.inlay.job.internal.control;
 
 import dev.inlay.job.internal.store.DocumentStore;
+import dev.inlay.job.internal.store.JobListing;
 import dev.inlay.job.internal.store.JobStore;
 import dev.inlay.job.internal.store.KeyRange;
 import dev.inlay.job.internal.store.QueuedJob;
+import dev.inlay.job.internal.trigger.JobKeys;
 import dev.inlay.time.TimeSource;
 import java.util.function.UnaryOperator;
 import reactor.core.publisher.Mono;
@@ -28,6 +30,15 @@ public record ApplicationStore(
 
     DocumentStore documents() {
         return jobs.documents();
+    }
+
+    JobListing listing() {
+        return jobs.listing();
+    }
+
+    /** What the keys of the failed triggers begin with. */
+    String failedPrefix() {
+        return JobKeys.failedOfTarget(target);
     }
 
     /** Empty also for a name that no job can have. */

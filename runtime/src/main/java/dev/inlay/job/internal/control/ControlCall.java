@@ -3,6 +3,9 @@ package dev.inlay.job.internal.control;
 import dev.inlay.job.JobMethodStatus;
 import dev.inlay.job.JobRun;
 import dev.inlay.job.JobStatus;
+import dev.inlay.job.TaskCount;
+import dev.inlay.job.TaskPage;
+import dev.inlay.job.internal.store.RetentionRules;
 import java.util.List;
 import java.util.function.BiFunction;
 import reactor.core.publisher.Mono;
@@ -50,6 +53,20 @@ public record ControlCall<Q, A>(
     public static final ControlCall<String, JobPosition> POSITION =
             new ControlCall<>("Position", String.class, JobPosition.class, JobPosition::read);
 
+    public static final ControlCall<TaskFilter, TaskPage> SEARCH_TASKS =
+            new ControlCall<>("SearchTasks", TaskFilter.class, TaskPage.class, TaskSearch::page);
+    public static final ControlCall<TaskFilter, TaskCount> COUNT_TASKS =
+            new ControlCall<>("CountTasks", TaskFilter.class, TaskCount.class, TaskCounter::count);
+    public static final ControlCall<String, TaskCount> COUNT_FAILED =
+            new ControlCall<>("CountFailed", String.class, TaskCount.class, (store, none) -> TaskCounter.allFailed(store));
+    public static final ControlCall<LabelIndex.Entry[], Boolean> INDEX_LABELS =
+            new ControlCall<>("IndexLabels", LabelIndex.Entry[].class, Boolean.class, LabelIndex::add);
+    public static final ControlCall<RetentionRules, Boolean> SET_RETENTION = new ControlCall<>(
+            "SetRetention", RetentionRules.class, Boolean.class, (store, rules) -> store.jobs()
+                    .failedTriggers()
+                    .retain(store.failedPrefix(), rules)
+                    .thenReturn(true));
+
     public static final List<ControlCall<?, ?>> ALL = List.of(
             PAUSE,
             RESUME,
@@ -66,6 +83,11 @@ public record ControlCall<Q, A>(
             RUNNING,
             SUMMARY,
             SEARCH,
+            SEARCH_TASKS,
+            COUNT_TASKS,
+            COUNT_FAILED,
+            INDEX_LABELS,
+            SET_RETENTION,
             READ_CONTRACT,
             REPLACE_CONTRACT,
             POSITION);

@@ -8,6 +8,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.List;
+import java.util.Map;
 import reactor.core.publisher.Flux;
 import reactor.core.publisher.Mono;
 
@@ -89,7 +90,7 @@ final class JobCommands {
                 null,
                 null,
                 List.of());
-        return RunHistory.append(store, List.of(run), request.limits());
+        return RunHistory.append(store, List.of(run), Map.of(), request.limits());
     }
 
     /** Whether a trigger that has waited in its instance is still wanted. */

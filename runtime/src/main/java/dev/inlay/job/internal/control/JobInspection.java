@@ -1,6 +1,7 @@
 package dev.inlay.job.internal.control;
 
 import dev.inlay.job.JobRun;
+import java.util.Map;
 import reactor.core.publisher.Flux;
 import reactor.core.publisher.Mono;
 
@@ -21,4 +22,7 @@ public interface JobInspection {
 
     /** Interrupts one attempt, without a retry. Returns false if it has ended. */
     Mono<Boolean> cancelRun(String runId);
+
+    /** The exact number of failed triggers of each method that has some. It reads an entry of the index for each of them. */
+    Mono<Map<String, Long>> countFailed();
 }

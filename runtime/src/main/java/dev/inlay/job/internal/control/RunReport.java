@@ -4,6 +4,7 @@ import dev.inlay.job.JobRun;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -12,13 +13,19 @@ import org.jspecify.annotations.Nullable;
  * @param instance differs for each start
  * @param active null if that is as in the previous report
  * @param ended since the previous report
+ * @param texts those of the tasks that have succeeded, by the ids of their runs
  * @param isFirst whether to look for the runs of instances that have crashed
  */
 public record RunReport(
-        String instance, @Nullable Active active, List<JobRun> ended, HistoryLimits limits, boolean isFirst) {
+        String instance, @Nullable Active active, List<JobRun> ended, Map<String, TaskText> texts, HistoryLimits limits, boolean isFirst) {
 
     /** An instance repeats what is active at least this often. */
     public static final Duration RENEWAL_INTERVAL = Duration.ofSeconds(10);
+
+    /** An instance of an earlier release sends no texts. */
+    public RunReport {
+        texts = Objects.requireNonNullElse(texts, Map.of());
+    }
 
     /**
      * @param running by the ids of their triggers

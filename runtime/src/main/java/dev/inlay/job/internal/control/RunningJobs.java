@@ -87,7 +87,7 @@ final class RunningJobs {
                 stopKey(store, store.time().now()),
                 store.all(SchedulerDocuments.CANCELLED).to());
         // In this order, a run is always in one of the two.
-        return RunHistory.append(store, report.ended(), report.limits())
+        return RunHistory.append(store, report.ended(), report.texts(), report.limits())
                 .then(active == null ? Mono.empty() : write(store, report.instance(), active, report.limits()))
                 .then(report.isFirst() ? archiveLost(store, report.limits()) : Mono.empty())
                 .thenMany(store.documents().scan(stops, STOPS_PER_READ))
@@ -115,7 +115,7 @@ final class RunningJobs {
         Instant now = store.time().now();
         return all(store)
                 .filter(reported -> reported.isSilent(now))
-                .concatMap(lost -> RunHistory.append(store, lost.runs(now), limits)
+                .concatMap(lost -> RunHistory.append(store, lost.runs(now), Map.of(), limits)
                         .then(write(store, lost.instance(), RunReport.Active.NONE, limits)))
                 .then();
     }

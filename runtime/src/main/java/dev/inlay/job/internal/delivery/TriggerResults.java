@@ -5,6 +5,7 @@ import dev.inlay.internal.schedule.NextAttempt;
 import dev.inlay.internal.schedule.Outcome;
 import dev.inlay.internal.schedule.TriggerLog;
 import dev.inlay.internal.schedule.TriggerRule;
+import dev.inlay.job.internal.store.FailureReport;
 import dev.inlay.job.internal.store.JobStore;
 import dev.inlay.job.internal.trigger.JobKeys;
 import dev.inlay.job.internal.trigger.JobTimes;
@@ -79,7 +80,7 @@ final class TriggerResults {
         }
         write(
                 trigger,
-                step.isUsedUp() ? store.fail(trigger, next, now, outcome.reason()) : store.finish(trigger, next),
+                step.isUsedUp() ? store.fail(trigger, next, now, new FailureReport(outcome.reason(), outcome.stackTrace()).text()) : store.finish(trigger, next),
                 () -> {
                     if (next != null) {
                         alarm.wakeAt(next.at());

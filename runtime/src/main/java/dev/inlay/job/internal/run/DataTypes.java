@@ -16,6 +16,9 @@ public final class DataTypes {
 
     private static final String WITH_STAMP = WITH_CONTEXT + "{\"" + STAMP + "\":\"";
 
+    /** What the names of the entries begin with that describe the task, and so are no part of the context. */
+    private static final String OWN = "inlay.";
+
     private DataTypes() {}
 
     /**
@@ -35,6 +38,28 @@ public final class DataTypes {
         return type.startsWith(WITH_STAMP) ? type.indexOf('"', WITH_STAMP.length()) : -1;
     }
 
+    /**
+     * Adds an entry before the context, because a list reads only the beginning of a type.
+     *
+     * @param type a result of {@link #withContext} or of this method
+     * @param name begins with {@code inlay.}
+     */
+    public static String withEntry(String type, String name, String value) {
+        String entry = SchedulerDocuments.encode(Map.of(name, value));
+        return type.isEmpty() ? WITH_CONTEXT + entry : WITH_CONTEXT + entry.substring(0, entry.length() - 1) + "," + type.substring(WITH_CONTEXT.length() + 1);
+    }
+
+    /** Null if the type has no such entry. It is parsed only if it may have one. */
+    public static @Nullable String entryOf(String type, String name) {
+        return type.startsWith(WITH_CONTEXT) && type.contains(name) && entries(type).get(name) instanceof String value
+                ? value
+                : null;
+    }
+
+    private static Map<?, ?> entries(String type) {
+        return SchedulerDocuments.decode("context", type.substring(WITH_CONTEXT.length()), Map.class);
+    }
+
     /** The type of plain bytes if there is no context. */
     public static String withContext(Map<String, String> context) {
         return context.isEmpty() ? "" : WITH_CONTEXT + SchedulerDocuments.encode(context);
@@ -49,10 +74,9 @@ public final class DataTypes {
         if (!type.startsWith(WITH_CONTEXT) || endOfStamp(type) == type.length() - 2) {
             return Map.of();
         }
-        Map<?, ?> stored = SchedulerDocuments.decode("context", type.substring(WITH_CONTEXT.length()), Map.class);
         Map<String, String> context = new HashMap<>();
-        stored.forEach((name, value) -> context.put(String.valueOf(name), String.valueOf(value)));
-        context.remove(STAMP);
+        entries(type).forEach((name, value) -> context.put(String.valueOf(name), String.valueOf(value)));
+        context.keySet().removeIf(name -> name.equals(STAMP) || name.startsWith(OWN));
         return context;
     }
 }

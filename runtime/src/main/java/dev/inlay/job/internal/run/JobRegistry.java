@@ -53,10 +53,13 @@ public final class JobRegistry {
     private final FormerNames formerNames = new FormerNames();
     private final List<Consumer<JobRun>> listeners = new CopyOnWriteArrayList<>();
     private final Disposable.Swap nextOffer = Disposables.swap();
+    private final DeclaredRetention retention;
     private volatile @Nullable TaskRecorder recorder;
     private volatile @Nullable StoredContext context;
     private volatile @Nullable HistoryLimits history;
     private volatile @Nullable RunReporter reporter;
+    private @Nullable LabelReporter labels;
+    private volatile boolean keepsArguments;
     private volatile boolean isStopped;
     private volatile boolean isShuttingDown;
     private volatile boolean competes;
@@ -65,6 +68,7 @@ public final class JobRegistry {
     public JobRegistry(JobScheduler scheduler, TimeSource time) {
         this.scheduler = scheduler;
         this.time = time;
+        this.retention = new DeclaredRetention(this, time);
     }
 
     /** Adds a method whose data are read without a check. */
@@ -87,8 +91,7 @@ public final class JobRegistry {
 
     /** Also runs the work that other versions of the application store for the same methods under other names. */
     public synchronized void adoptNames(List<ContractEntry> history) {
-        Map<String, String> others = OtherVersions.names(
-                methods.values().stream().map(MethodRunner::definition).toList(), history);
+        Map<String, String> others = OtherVersions.names(definitions(), history);
         others.keySet()
                 .removeIf(name ->
                         methods.containsKey(name) || !formerNames.current(name).equals(name));
@@ -135,6 +138,34 @@ public final class JobRegistry {
         this.history = history;
     }
 
+    /** Whether the history has the arguments of the tasks that have succeeded. */
+    public void setKeepsArguments(boolean keepsArguments) {
+        this.keepsArguments = keepsArguments;
+    }
+
+    boolean keepsArguments() {
+        return keepsArguments;
+    }
+
+    public DeclaredRetention retention() {
+        return retention;
+    }
+
+    /** Created on demand, as the reporter of runs is. */
+    public synchronized LabelReporter labels() {
+        LabelReporter current = labels;
+        if (current == null) {
+            current = new LabelReporter(this, time);
+            labels = current;
+        }
+        return current;
+    }
+
+    /** See {@link LabelReporter#flush}. */
+    public synchronized Mono<Void> flushLabels() {
+        return labels == null ? Mono.empty() : labels.flush();
+    }
+
     /** @param listener gets each run of this instance when it has ended, and must not block */
     public void onRun(Consumer<JobRun> listener) {
         listeners.add(listener);
@@ -167,6 +198,10 @@ public final class JobRegistry {
         return method != null
                 ? method.definition().name()
                 : Objects.requireNonNullElse(TaskNames.methodOf(job), JobMethodStatus.OTHER);
+    }
+
+    public List<JobDefinition> definitions() {
+        return methods.values().stream().map(MethodRunner::definition).toList();
     }
 
     /** In their order. */
@@ -267,6 +302,9 @@ public final class JobRegistry {
     /** Before the scheduler delivers jobs. */
     public void start() {
         isStopped = false;
+        if (!isEmpty()) {
+            retention.send();
+        }
         if (!methods.isEmpty()) {
             // Lets it look up the name of the host before the first run.
             reporter();
@@ -315,7 +353,7 @@ public final class JobRegistry {
     }
 
     public Mono<Void> close() {
-        return withReporter(runs -> Mono.fromRunnable(runs::close)).doFirst(nextOffer::dispose);
+        return withReporter(runs -> Mono.fromRunnable(runs::close)).doFirst(nextOffer::dispose).doFirst(retention::close);
     }
 
     public void beginShutdown() {

@@ -182,12 +182,13 @@ public final class MethodRunner {
     }
 
     private Throwable withRetry(ActiveRun run, Throwable failure) {
-        return failure instanceof OutcomeException || failure instanceof UndeliveredException
-                ? failure
-                : new OutcomeException(new Outcome(
-                        Outcome.Kind.FAILED,
-                        FailureText.summary(failure),
-                        definition.policy().after(run.attempt(), failure)));
+        if (failure instanceof OutcomeException || failure instanceof UndeliveredException) {
+            return failure;
+        }
+        Outcome.RetryDecision retry = definition.policy().after(run.attempt(), failure);
+        boolean mayBeLast = retry == null || retry.delay() == null;
+        return new OutcomeException(new Outcome(
+                Outcome.Kind.FAILED, FailureText.summary(failure), retry, mayBeLast ? FailureText.of(failure) : ""));
     }
 
     private void warnOfOtherScheduler() {

@@ -10,7 +10,9 @@ import dev.inlay.job.JobRun;
 import dev.inlay.job.internal.control.ControlCall;
 import dev.inlay.job.internal.control.RunReport;
 import dev.inlay.job.internal.control.RunSizes;
+import dev.inlay.job.internal.control.TaskText;
 import dev.inlay.message.RandomIds;
+import dev.inlay.scheduler.JobData;
 import dev.inlay.time.TimeSource;
 import java.time.Duration;
 import java.time.Instant;
@@ -58,7 +60,7 @@ final class RunReporter {
     private final Limiter reports;
     private final Alarm alarm;
     private final RateLimit warnings;
-    private final Deque<JobRun> ended = new ArrayDeque<>();
+    private final Deque<Ended> ended = new ArrayDeque<>();
     private volatile String instance = withProcess(Objects.toString(System.getenv("HOSTNAME"), "localhost"));
     private long bytes;
 
@@ -68,6 +70,14 @@ final class RunReporter {
     private Instant reportedAt = Instant.EPOCH;
     private boolean isFirst = true;
     private final AtomicBoolean isReporting = new AtomicBoolean();
+
+    /** @param text null unless a task has succeeded */
+    private record Ended(JobRun run, @Nullable TaskText text) {
+
+        long size() {
+            return RunSizes.of(run) + (text == null ? 0 : text.size());
+        }
+    }
 
     RunReporter(JobRegistry registry, TimeSource time) {
         this.registry = registry;
@@ -95,11 +105,19 @@ final class RunReporter {
     @Nullable JobRun remove(ActiveRun run) {
         JobRun last = run.snapshot(instance, RunLog.MAX_SIZE);
         JobRun result = last == null || last.state() == JobRun.State.RUNNING ? null : last;
+        JobData data = run.job().data();
+        TaskText text = result != null && result.state() == JobRun.State.SUCCEEDED
+                ? TaskText.forHistory(run.name(), data, registry.keepsArguments())
+                : null;
+        if (result != null && result.state() == JobRun.State.FAILED) {
+            // The instance that has enqueued the task may have crashed before it could do so.
+            registry.labels().add(run.name(), data.type());
+        }
         synchronized (this) {
             if (active.remove(run) && result != null && registry.history().maxBytes() > 0) {
                 boolean hadRoom = bytes <= MAX_BYTES / 4;
-                ended.addLast(result);
-                grow(result);
+                ended.addLast(new Ended(result, text));
+                grow(ended.getLast());
                 if (hadRoom && bytes > MAX_BYTES / 4) {
                     alarm.checkIn(0);
                 }
@@ -108,10 +126,10 @@ final class RunReporter {
         return result;
     }
 
-    private void grow(JobRun added) {
-        bytes += RunSizes.of(added);
+    private void grow(Ended added) {
+        bytes += added.size();
         while (bytes > MAX_BYTES) {
-            bytes -= RunSizes.of(ended.removeFirst());
+            bytes -= ended.removeFirst().size();
         }
     }
 
@@ -181,7 +199,14 @@ final class RunReporter {
         boolean isKnown = current.equals(reported)
                 && (active.isEmpty()
                         || Duration.between(reportedAt, now).abs().compareTo(RunReport.RENEWAL_INTERVAL) < 0);
-        RunReport report = new RunReport(id, isKnown ? null : current, List.copyOf(ended), registry.history(), isFirst);
+        Map<String, TaskText> texts = new HashMap<>();
+        for (Ended each : ended) {
+            TaskText text = each.text();
+            if (text != null) {
+                texts.put(each.run().id(), text);
+            }
+        }
+        RunReport report = new RunReport(id, isKnown ? null : current, ended.stream().map(Ended::run).toList(), texts, registry.history(), isFirst);
         reported = current;
         reportedAt = isKnown ? reportedAt : now;
         isFirst = false;
@@ -198,8 +223,9 @@ final class RunReporter {
     private synchronized void failed(RunReport report, Throwable error) {
         reported = null;
         for (int i = report.ended().size() - 1; i >= 0; i--) {
-            ended.addFirst(report.ended().get(i));
-            grow(report.ended().get(i));
+            JobRun run = report.ended().get(i);
+            ended.addFirst(new Ended(run, report.texts().get(run.id())));
+            grow(ended.getFirst());
         }
         reportLater();
         if (warnings.tryAcquire()) {

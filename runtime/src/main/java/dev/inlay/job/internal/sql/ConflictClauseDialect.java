@@ -142,11 +142,11 @@ final class ConflictClauseDialect implements JobDialect {
     }
 
     @Override
-    public boolean copyAsFailed(Session session, String newKey, boolean replacesAny, Object[] parameters)
-            throws SQLException {
-        String copy = insert + " select ?, ?, 0, failures + 1, 'failed', ?, tick_at, created_at, ?, data from " + jobs
+    public boolean copyAsFailed(Session session, FailedCopy copy, Object[] parameters) throws SQLException {
+        String sql = insert + " select ?, ?, 0, failures + 1, ?, ?, tick_at, created_at, ?, data from " + jobs
                 + JobRows.ifInQueue(this) + OR_REPLACE;
-        return session.update(replacesAny ? copy : copy + " where " + jobs + ".queue = 'failed'", parameters) > 0;
+        String ifSame = " where " + jobs + ".queue = excluded.queue and " + jobs + ".created_at = excluded.created_at";
+        return session.update(copy.replacesAny() ? sql : sql + ifSame, parameters) > 0;
     }
 
     @Override
@@ -206,19 +206,6 @@ final class ConflictClauseDialect implements JobDialect {
     @Override
     public Mono<Long> deleteRange(JobWriter writes, String from, String to) {
         return writes.update(new Update("delete from " + jobs + JobRows.IN_RANGE, () -> new Object[] {from, to}));
-    }
-
-    @Override
-    public long deleteFailed(Session session, String query, Object... parameters) throws SQLException {
-        return delete(session, " where queue = 'failed' and job_key in (" + query + ")", parameters);
-    }
-
-    @Override
-    public long update(Session session, String assignments, List<Object> values, String condition, Object... parameters)
-            throws SQLException {
-        return session.update(
-                "update " + jobs + " set " + assignments + condition,
-                Stream.concat(values.stream(), Arrays.stream(parameters)).toArray());
     }
 
     @Override

@@ -19,6 +19,9 @@ interface JobDialect {
     /** @param floor no staged task is due before it */
     record Promotion(String stagedQueue, long floor, String newQueue) {}
 
+    /** @param replacesAny whether a row with the key is replaced even if it has another queue or time of creation */
+    record FailedCopy(String key, String queue, long created, boolean replacesAny) {}
+
     /** The table of jobs, for a statement that finds rows by their keys. */
     String byKey();
 
@@ -51,10 +54,9 @@ interface JobDialect {
     /**
      * Copies a job as a failed trigger, and returns whether it has.
      *
-     * @param replacesAny whether a row with the new key is replaced even if it is no failed trigger
-     * @param parameters the new key, generation, time and definition, and then those of {@link JobRows#inQueue}
+     * @param parameters the new key, generation, queue, time and definition, and then those of {@link JobRows#inQueue}
      */
-    boolean copyAsFailed(Session session, String newKey, boolean replacesAny, Object[] parameters) throws SQLException;
+    boolean copyAsFailed(Session session, FailedCopy copy, Object[] parameters) throws SQLException;
 
     /** Moves the oldest jobs of a queue that nobody has locked, if the replica is registered, and returns their {@link JobRows#TRIGGER}. */
     <T> List<T> claim(Session session, Function<Row, T> read, Claim claim) throws SQLException;
@@ -81,13 +83,6 @@ interface JobDialect {
 
     /** The same for a range of keys. */
     Mono<Long> deleteRange(JobWriter writes, String from, String to);
-
-    /** Deletes the failed triggers whose keys a query returns. */
-    long deleteFailed(Session session, String query, Object... parameters) throws SQLException;
-
-    /** Changes the jobs that meet a condition. The assignments take the values, and the condition takes the parameters. */
-    long update(Session session, String assignments, List<Object> values, String condition, Object... parameters)
-            throws SQLException;
 
     /**
      * Gives at most {@link StagedTasks#BATCH} staged tasks their keys, drops the duplicates, and returns the number of both.

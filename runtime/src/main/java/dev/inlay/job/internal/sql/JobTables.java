@@ -6,8 +6,8 @@ import java.util.List;
  * The columns of a scheduler's tables in version 1. Times are microseconds since 1970.
  *
  * <p>The queue of a job says who may trigger it: {@code scheduled} any replica when it is due, {@code replica:<run>} only the
- * one that has claimed it, {@code target:<target>} one with an application that accepts it, {@code failed} nobody (see {@link
- * FailedRows}). {@link dev.inlay.job.internal.store.QueueNames} has the queues of methods, and {@link SqlDocuments} the rows that are no jobs.
+ * one that has claimed it, {@code target:<target>} one with an application that accepts it, {@code failures:<method>} nobody (see {@link
+ * dev.inlay.job.internal.store.FailedJobs}). {@link dev.inlay.job.internal.store.QueueNames} has the queues of methods, and {@link SqlDocuments} the rows that are no jobs.
  *
  * @param text the type of text that is ordered by bytes, so that all keys with a prefix are neighbours
  * @param bytes the type of binary data

@@ -88,18 +88,18 @@ record MySqlJobDialect(JobScope scope) implements JobDialect {
 
     /** The source's columns have other names, because those of the table would be ambiguous in the assignments. */
     @Override
-    public boolean copyAsFailed(Session session, String newKey, boolean replacesAny, Object[] parameters)
-            throws SQLException {
-        String isPending = "select queue <> 'failed' from " + scope.jobs() + " where job_key = ? for update";
-        if (!replacesAny
-                && Boolean.TRUE.equals(session.queryFirst(isPending, row -> row.require(0, Boolean.class), newKey))) {
+    public boolean copyAsFailed(Session session, FailedCopy copy, Object[] parameters) throws SQLException {
+        String isTaken = "select queue <> ? or created_at <> ? from " + scope.jobs() + " where job_key = ? for update";
+        if (!copy.replacesAny()
+                && Boolean.TRUE.equals(session.queryFirst(
+                        isTaken, row -> row.require(0, Boolean.class), copy.queue(), copy.created(), copy.key()))) {
             return false;
         }
-        String copy = JobRows.insertInto(scope.jobs())
-                + " select ?, ?, 0, attempts, 'failed', ?, tick, created, ?, payload from (select failures + 1 as attempts,"
+        String sql = JobRows.insertInto(scope.jobs())
+                + " select ?, ?, 0, attempts, ?, ?, tick, created, ?, payload from (select failures + 1 as attempts,"
                 + " tick_at as tick, created_at as created, data as payload from " + scope.jobs()
                 + JobRows.ifInQueue(this) + ") original" + OR_REPLACE;
-        return session.update(copy, parameters) > 0;
+        return session.update(sql, parameters) > 0;
     }
 
     @Override
@@ -176,21 +176,6 @@ record MySqlJobDialect(JobScope scope) implements JobDialect {
     @Override
     public Mono<Long> deleteRange(JobWriter writes, String from, String to) {
         return writes.transaction(session -> delete(session, JobRows.IN_RANGE, from, to));
-    }
-
-    @Override
-    public long deleteFailed(Session session, String query, Object... parameters) throws SQLException {
-        List<Object> keys = session.query(query, MySqlJobDialect::text, parameters);
-        return inChunks(keys, some -> jobsWhere(" where queue = 'failed'").deleteAmong(session, some));
-    }
-
-    @Override
-    public long update(Session session, String assignments, List<Object> values, String condition, Object... parameters)
-            throws SQLException {
-        List<Object> leading =
-                Stream.concat(values.stream(), Arrays.stream(parameters)).toList();
-        return jobsWhere(condition, parameters)
-                .change(session, Long.MAX_VALUE, keys -> update(session, assignments + condition, leading, keys));
     }
 
     /** @param change assignments and a condition */

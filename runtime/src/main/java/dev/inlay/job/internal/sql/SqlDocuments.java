@@ -7,6 +7,8 @@ import dev.inlay.job.internal.store.KeyRange;
 import dev.inlay.job.internal.trigger.Micros;
 import java.nio.charset.StandardCharsets;
 import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 import reactor.core.publisher.Mono;
@@ -42,9 +44,7 @@ record SqlDocuments(JobScope scope, JobDialect dialect, JobWriter writes, JobRea
     public Mono<Boolean> write(String key, @Nullable String expected, String content, Instant expiry) {
         byte[] data = content.getBytes(StandardCharsets.UTF_8);
         Update update = expected == null || expected.isEmpty()
-                ? new Update(expected == null ? dialect.upsert() : dialect.insertIfAbsent(), () -> new Object[] {
-                    stored(key), 0L, 0, 0, scope.stored(QUEUE), Micros.of(expiry), 0L, 0L, new byte[0], data
-                })
+                ? new Update(expected == null ? dialect.upsert() : dialect.insertIfAbsent(), () -> row(key, data, expiry))
                 : new Update(
                         "update " + scope.jobs() + " set data = ?, due_at = ? where job_key = ? and data = ?",
                         () -> new Object[] {
@@ -52,6 +52,21 @@ record SqlDocuments(JobScope scope, JobDialect dialect, JobWriter writes, JobRea
                         });
         return (scope.isShared() ? reads.updateAlone(update::execute) : writes.update(update, data.length))
                 .map(changed -> changed > 0);
+    }
+
+    private Object[] row(String key, byte[] data, Instant expiry) {
+        return new Object[] {stored(key), 0L, 0, 0, scope.stored(QUEUE), Micros.of(expiry), 0L, 0L, new byte[0], data};
+    }
+
+    /** In the order of the keys, so that two replicas do not deadlock. */
+    @Override
+    public Mono<Void> writeAll(List<Document> documents, Instant expiry) {
+        List<@Nullable Object[]> rows = new ArrayList<>();
+        documents.stream()
+                .sorted(Comparator.comparing(Document::key))
+                .forEach(each -> rows.add(row(each.key(), each.content().getBytes(StandardCharsets.UTF_8), expiry)));
+        Work<Long> write = session -> (long) session.batch(dialect.upsert(), rows).length;
+        return (scope.isShared() ? reads.updateAlone(session -> session.transaction(write)) : writes.transaction(write)).then();
     }
 
     @Override

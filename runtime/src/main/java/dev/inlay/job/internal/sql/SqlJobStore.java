@@ -11,8 +11,10 @@ import dev.inlay.job.internal.sql.ReplicaTable.Snapshot;
 import dev.inlay.job.internal.store.DocumentStore;
 import dev.inlay.job.internal.store.FailedJobs;
 import dev.inlay.job.internal.store.FailedTriggerStore;
+import dev.inlay.job.internal.store.JobListing;
 import dev.inlay.job.internal.store.JobStore;
 import dev.inlay.job.internal.store.QueueNames;
+import dev.inlay.job.internal.store.QueuedFailedTriggers;
 import dev.inlay.job.internal.store.QueuedJob;
 import dev.inlay.job.internal.store.Replica;
 import dev.inlay.job.internal.store.StoreException;
@@ -54,7 +56,8 @@ public class SqlJobStore implements JobStore {
     private final ReplicaTable replicas;
     private final ClaimStatements claims;
     private final FailedRows failedRows;
-    private final FailedTriggerStore failed;
+    private final SqlJobListing listing;
+    private final QueuedFailedTriggers failed;
     private final StagedTasks staged;
     private final TaskInserts inserts;
     private final TableAccess results;
@@ -70,7 +73,7 @@ public class SqlJobStore implements JobStore {
     private volatile boolean hasOtherServer;
 
     /**
-     * Creates a store that holds at most two connections of the database at a time, and one more to insert jobs. The
+     * Creates a store that holds at most two connections of the database at a time, one more to insert jobs, and one for searches. The
      * caller closes the pools.
      *
      * @param renewals another pool to the same server, which gets only short statements. If it is the same database, as it must be for
@@ -93,9 +96,13 @@ public class SqlJobStore implements JobStore {
         this.replicas = new ReplicaTable(scope);
         this.claims = new ClaimStatements(scope, replicas, floors);
         this.survey = new QueueSurvey(scope, reads, replicas, floors);
-        this.failedRows = new FailedRows(scope);
-        this.failed = new SqlFailedTriggers(failedRows, writes, reads);
+        this.failedRows = new FailedRows(new JobRows(scope));
         this.staged = new StagedTasks(scope, writes, floors);
+        this.listing = new SqlJobListing(new JobRows(scope), new JobReader(database), staged);
+        this.failed = new QueuedFailedTriggers(
+                new SqlFailedQueues(scope, scope.dialect(), writes, listing),
+                listing,
+                new SqlDocuments(scope, scope.dialect(), writes, reads));
         TableAccess access = new TableAccess(scope, reads);
         this.inserts = new TaskInserts(scope, access, staged, floors);
         this.results = access.forResults();
@@ -326,21 +333,26 @@ public class SqlJobStore implements JobStore {
     }
 
     @Override
-    public Mono<Void> fail(Trigger trigger, @Nullable NextAttempt next, Instant now, String reason) {
+    public Mono<Void> fail(Trigger trigger, @Nullable NextAttempt next, Instant now, String report) {
         return scheduling(next, writes.transaction(session -> {
-                    failedRows.keep(session, trigger, replicas.ownQueue(), now, reason);
+                    failedRows.keep(session, trigger, replicas.ownQueue(), now, report);
                     return claims.finish(trigger, next).execute(session);
                 }))
-                .then(failed.trim(FailedJobs.prefixOf(trigger.job()), Retention.PER_APPLICATION, now));
+                .then();
     }
 
     @Override
-    public FailedTriggerStore failedTriggers() {
+    public QueuedFailedTriggers failedTriggers() {
         return failed;
+    }
+
+    @Override
+    public JobListing listing() {
+        return listing;
     }
 
     /** Rejects further reads and writes, and completes after those that are waiting. */
     public Mono<Void> drain() {
-        return Mono.when(writes.close(), newJobs.close(), reads.close(), loads.close());
+        return Mono.when(writes.close(), newJobs.close(), reads.close(), loads.close(), listing.reads().close());
     }
 }

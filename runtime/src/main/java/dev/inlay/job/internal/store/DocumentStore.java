@@ -48,6 +48,13 @@ public interface DocumentStore {
      */
     Mono<Boolean> write(String key, @Nullable String expected, String content, Instant expiry);
 
+    /** Stores documents in place of those with the same keys, in as few writes as the store allows. */
+    default Mono<Void> writeAll(List<Document> documents, Instant expiry) {
+        return Flux.fromIterable(documents)
+                .flatMap(document -> write(document.key(), null, document.content(), expiry), 16)
+                .then();
+    }
+
     Mono<Void> delete(KeyRange range);
 
     /** Deletes the documents that have expired. */

@@ -4,18 +4,21 @@ import dev.inlay.internal.schedule.Retention;
 import dev.inlay.job.internal.trigger.JobKeys;
 import dev.inlay.scheduler.FailedTriggers;
 import java.time.Instant;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 import reactor.core.publisher.Mono;
 
 /**
  * The failed triggers of a {@link JobStore}; see {@link FailedTriggers}. Methods take the {@linkplain JobKeys#failedOf prefix of an
- * application}, ignore what failed {@link Retention#MAX_AGE} ago or earlier, and fail with {@link StoreException}. Thread-safe and
- * non-blocking.
+ * application}, first delete what is too old by its {@link RetentionRules}, and fail with {@link StoreException}. Thread-safe and non-blocking.
  */
 public interface FailedTriggerStore {
 
-    /** The newest first, those of the same time by their keys; no more than {@link FailedTriggers#MAX_LISTED}. */
+    /** The newest first; no more than {@link FailedTriggers#MAX_LISTED}. */
     Mono<FailedTriggers.Page> list(String prefix, int limit, Instant now);
+
+    /** The queues that have failed triggers, for a {@link JobListing}. */
+    Mono<List<String>> queues(String prefix, Instant now);
 
     /**
      * Schedules failed triggers for now under their own keys, with no failures. Returns how many.
@@ -27,6 +30,15 @@ public interface FailedTriggerStore {
     /** Deletes failed triggers, and returns how many. The id is null for all. */
     Mono<Integer> discard(String prefix, @Nullable String id, Instant now);
 
-    /** Deletes what is too old or too much, oldest first. The newest stays whatever its size. Never fails. */
-    Mono<Void> trim(String prefix, Retention retention, Instant now);
+    /** Stores the rules of one instance. Those for the methods of other instances stay. */
+    Mono<Void> retain(String prefix, RetentionRules rules);
+
+    /**
+     * Deletes what is too old or too much, oldest first, and warns of methods with many failed triggers. The newest of a method stays whatever its
+     * size. Never fails.
+     *
+     * @param prefix may be that of several applications
+     * @param limits for each method whose rule has a size limit
+     */
+    Mono<Void> trim(String prefix, Retention limits, Instant now);
 }

@@ -149,9 +149,10 @@ public interface JobStore {
 
     /**
      * The same for a trigger whose attempts are used up, which is kept as a failed one in the same transaction; see {@link FailedJobs}.
-     * Afterwards those of its application are trimmed to {@link Retention#PER_APPLICATION}.
+     *
+     * @param report see {@link FailureReport#text}
      */
-    Mono<Void> fail(Trigger trigger, @Nullable NextAttempt next, Instant now, String reason);
+    Mono<Void> fail(Trigger trigger, @Nullable NextAttempt next, Instant now, String report);
 
     /** The triggers that {@link #fail} has kept. */
     FailedTriggerStore failedTriggers();
@@ -176,4 +177,6 @@ public interface JobStore {
     Mono<Backlog> backlog(String target, int limit);
 
     DocumentStore documents();
+
+    JobListing listing();
 }

@@ -1,6 +1,7 @@
 package dev.inlay.job.internal.store;
 
 import dev.inlay.job.internal.trigger.JobKeys;
+import java.util.regex.Pattern;
 
 /** The names of the queues in a shared {@link JobStore}. */
 public final class QueueNames {
@@ -19,6 +20,17 @@ public final class QueueNames {
      */
     public static final String PARKED_FOR_METHOD = CLAIMED + "method:";
 
+    /** There may be as many of these queues as tasks, so they sort after all that a release without them polls. */
+    public static final String PARKED_FOR_KEY = "waiting:";
+
+    /** Each method has a queue of its failed triggers. Releases up to 29c4e4d7 do not look at these queues, and so evict nothing from them. */
+    private static final String FAILED = "failures:";
+
+    /** In those releases, the one queue of all failed triggers. In Redis, the prefix of an application follows. */
+    public static final String FORMER_FAILED = "failed";
+
+    private static final Pattern OF_FAILED = Pattern.compile(FAILED + "(.*?\\|\\|.*?\\|\\|)(.*)", Pattern.DOTALL);
+
     private QueueNames() {}
 
     /** The queue of the triggers that are parked for a target. */
@@ -36,5 +48,29 @@ public final class QueueNames {
             return QueuedJob.Place.PARKED;
         }
         return queue.startsWith(CLAIMED) ? QueuedJob.Place.CLAIMED : QueuedJob.Place.SCHEDULED;
+    }
+
+    /**
+     * The queue of the failed triggers of a method.
+     *
+     * @param prefix see {@link JobKeys#failedOf}
+     * @param method no characters give what the queues of the prefix begin with
+     */
+    public static String failed(String prefix, String method) {
+        return FAILED + prefix.substring(JobKeys.FAILED.length()) + method;
+    }
+
+    public static boolean isFailed(String queue) {
+        return queue.startsWith(FAILED) || queue.startsWith(FORMER_FAILED);
+    }
+
+    /** The first argument of {@link #failed}. */
+    public static String prefixOfFailed(String queue) {
+        return JobKeys.FAILED + OF_FAILED.matcher(queue).replaceFirst("$1");
+    }
+
+    /** The second argument of {@link #failed}. */
+    public static String methodOfFailed(String queue) {
+        return OF_FAILED.matcher(queue).replaceFirst("$2");
     }
 }

@@ -39,8 +39,14 @@ public final class SchedulerDocuments {
     /** The history of an application's contract. */
     public static final String CONTRACT = "contract/";
 
+    /** For how long the failed triggers of an application are kept. */
+    public static final String RETENTION = "retention/";
+
+    /** The name of a task that has both a key and a label. */
+    public static final String LABELS = "labels/";
+
     public static final List<String> PREFIXES =
-            List.of(PAUSED, PERMITS, RATE, SEEN, RUNNING, CANCELLED, RUNS, CONTRACT);
+            List.of(PAUSED, PERMITS, RATE, SEEN, RUNNING, CANCELLED, RUNS, CONTRACT, RETENTION, LABELS);
 
     /** The jobs that a replica is running. The number of its run follows, instead of a target. */
     public static final String NAMES = "names/";

@@ -81,6 +81,16 @@ public final class JobKeys {
         return failedOf(namespace) + appId + SEPARATOR;
     }
 
+    /** The same for the {@linkplain #appTarget target of an application}. */
+    public static String failedOfTarget(String appTarget) {
+        return FAILED + appTarget.substring(APP.length() + SEPARATOR.length());
+    }
+
+    /** The inverse of {@link #failedOfTarget}. */
+    public static String targetOfFailed(String prefix) {
+        return APP + SEPARATOR + prefix.substring(FAILED.length());
+    }
+
     /** Whether a key is that of a failed trigger. */
     public static boolean isFailed(String key) {
         return key.startsWith(FAILED);

@@ -45,6 +45,8 @@ public final class ExtraFields {
     /** Is sent with {@link #UNDELIVERED}. */
     private static final int RETURNED = 1010;
 
+    private static final int STACK_TRACE = 1020;
+
     private static final Field TRUE = Field.newBuilder().addVarint(1).build();
     private static final UnknownFieldSet IS_LAST_ATTEMPT =
             UnknownFieldSet.newBuilder().addField(LAST_ATTEMPT, TRUE).build();
@@ -73,6 +75,9 @@ public final class ExtraFields {
         if (outcome.kind() == Outcome.Kind.RETURNED) {
             fields.addField(RETURNED, TRUE);
         }
+        if (!outcome.stackTrace().isEmpty()) {
+            fields.addField(STACK_TRACE, text(outcome.stackTrace()));
+        }
         Outcome.RetryDecision retry = outcome.retry();
         if (retry != null) {
             Duration delay = retry.delay();
@@ -99,14 +104,15 @@ public final class ExtraFields {
             return new Outcome(
                     Outcome.Kind.FAILED,
                     reasonOf(result),
-                    new Outcome.RetryDecision(delay.get(0) < 0 ? null : Duration.ofMillis(delay.get(0))));
+                    new Outcome.RetryDecision(delay.get(0) < 0 ? null : Duration.ofMillis(delay.get(0))),
+ textOf(result, STACK_TRACE));
         }
         if (result.getUnknownFields().hasField(DECLINED)) {
             return Outcome.declined(reasonOf(result));
         }
         return result.getUnknownFields().hasField(UNDELIVERED)
                 ? Outcome.undelivered(reasonOf(result))
-                : Outcome.failed(reasonOf(result));
+                : new Outcome(Outcome.Kind.FAILED, reasonOf(result), null, textOf(result, STACK_TRACE));
     }
 
     /** Tells the scheduler which streams belong to one instance, so that it offers a job to that instance only once. */
@@ -126,15 +132,20 @@ public final class ExtraFields {
 
     /** The field that says why a trigger has failed. The scheduler stores it, too. */
     public static UnknownFieldSet reason(String reason) {
-        Field text = Field.newBuilder()
-                .addLengthDelimited(ByteString.copyFromUtf8(reason))
-                .build();
-        return UnknownFieldSet.newBuilder().addField(REASON, text).build();
+        return UnknownFieldSet.newBuilder().addField(REASON, text(reason)).build();
+    }
+
+    private static Field text(String text) {
+        return Field.newBuilder().addLengthDelimited(ByteString.copyFromUtf8(text)).build();
     }
 
     /** Empty if the message has none. */
     public static String reasonOf(Message message) {
-        List<ByteString> values = message.getUnknownFields().getField(REASON).getLengthDelimitedList();
+        return textOf(message, REASON);
+    }
+
+    private static String textOf(Message message, int field) {
+        List<ByteString> values = message.getUnknownFields().getField(field).getLengthDelimitedList();
         return values.isEmpty() ? "" : values.get(0).toStringUtf8();
     }
 

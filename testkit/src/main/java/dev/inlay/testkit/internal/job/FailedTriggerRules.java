@@ -4,14 +4,19 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.protobuf.Any;
 import com.google.protobuf.ByteString;
+import dev.inlay.internal.schedule.Progress;
 import dev.inlay.internal.schedule.Retention;
 import dev.inlay.job.internal.store.FailedTriggerStore;
+import dev.inlay.job.internal.store.RetentionRules;
 import dev.inlay.job.internal.trigger.JobKeys;
+import dev.inlay.job.internal.trigger.TaskNames;
 import dev.inlay.job.internal.trigger.Trigger;
 import dev.inlay.scheduler.FailedTrigger;
 import dev.inlay.scheduler.JobData;
 import java.time.Instant;
 import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import reactor.core.publisher.Mono;
 
@@ -62,11 +67,35 @@ public abstract class FailedTriggerRules extends JobStoreRules {
                 .returns(new JobData("zeros", new byte[3]), FailedTrigger::data);
         assertThat(after(kept.trim(
                         JobKeys.FAILED,
-                        Retention.PER_APPLICATION,
+                        Retention.PER_METHOD,
                         now.plus(Retention.MAX_AGE).minusSeconds(1))))
                 .containsExactly("d");
-        assertThat(after(kept.trim(JobKeys.FAILED, Retention.PER_APPLICATION, now.plus(Retention.MAX_AGE))))
+        assertThat(after(kept.trim(JobKeys.FAILED, Retention.PER_METHOD, now.plus(Retention.MAX_AGE))))
                 .isEmpty();
+    }
+
+    @Test
+    void theFailuresOfAMethodEvictOnlyItsOwnAndNoneIfItHasARetention() {
+        RetentionRules rules = new RetentionRules(RetentionRules.Rule.DEFAULT, Map.of("kept", RetentionRules.Rule.FOREVER));
+        get(store.failedTriggers().retain(SHOP, rules).thenReturn(true));
+        Stream.of("payout:1", "kept:1", "kept:2", "mail:1", "mail:2", "mail:3")
+                .forEach(task -> fail("shop", TaskNames.PREFIX + task, 10));
+
+        assertThat(after(store.failedTriggers().trim(SHOP, new Retention(1, 1), now)))
+                .map(name -> name.substring(TaskNames.PREFIX.length()))
+                .containsExactly("mail:3", "kept:2", "kept:1", "payout:1");
+    }
+
+    @Test
+    void aFailureDoesNotReplaceThatOfAnotherTaskWithTheSameId() {
+        for (Instant created : List.of(NOW, NOW.plusSeconds(1))) {
+            Trigger any = TestJobs.trigger(TaskNames.of("mail", "7"), TestJobs.ofApp("shop"), NOW);
+            Trigger task = new Trigger(any.key(), -1, any.target(), new Progress(created, NOW, 0, 0), any.job(), 0);
+            get(store.create(task, true, null, true));
+            get(store.fail(task, null, NOW, "no").thenReturn(true));
+        }
+
+        assertThat(failed(SHOP)).extracting(FailedTrigger::id).hasSize(2).doesNotHaveDuplicates();
     }
 
     @Test

@@ -43,7 +43,7 @@ import reactor.core.publisher.Sinks;
 
 /** What job methods can rely on with each of Inlay's schedulers: limits, retries, pauses, cancellations and the history. */
 @SuppressWarnings("NullAway.Init")
-public abstract class JobMethodContract extends SchedulerContract {
+public abstract class JobMethodContract extends TaskSearchContract {
 
     private static final JobOptions NOW = JobOptions.after(Duration.ZERO);
     private static final JobPolicy PLAIN = policy(1, Duration.ZERO, 0, null);
@@ -394,6 +394,7 @@ public abstract class JobMethodContract extends SchedulerContract {
                                 "gone",
                                 new RunReport.Active(Map.of("t", run), Map.of()),
                                 List.of(),
+                                Map.of(),
                                 HistoryLimits.DEFAULT,
                                 true))
                 .block(LIMIT);

@@ -86,7 +86,7 @@ class TaskRestartTests {
         assertThat(ticks()).doesNotHaveDuplicates();
         assertThat(sql.queryForList("select attempt from months", Integer.class))
                 .containsExactly(1);
-        assertThat(count("inlay_cluster_jobs where queue = 'failed'")).isZero();
+        assertThat(count("inlay_cluster_jobs where queue like '%/failures:%'")).isZero();
     }
 
     /** The lease is long, because a start stalls the others on a small machine. */

@@ -64,6 +64,11 @@ class Workshop {
         throw new IllegalStateException("no wood");
     }
 
+    @Durable(attempts = 1, failedRetention = "${workshop.retention:30d}")
+    void pay(int order) {
+        throw new IllegalStateException("the bank is closed");
+    }
+
     @Durable(timeout = "10s", attempts = 2, backoff = "1ms")
     void ignoreInterrupt() throws InterruptedException {
         note("begun");

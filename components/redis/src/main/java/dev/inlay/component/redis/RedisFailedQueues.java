@@ -1,0 +1,55 @@
+package dev.inlay.component.redis;
+
+import dev.inlay.job.internal.store.FailedQueues;
+import dev.inlay.job.internal.store.JobListing;
+import dev.inlay.job.internal.store.QueueNames;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import reactor.core.publisher.Mono;
+
+/** The failed triggers of a {@link RedisJobStore}. */
+record RedisFailedQueues(JobScript script, JobListing listing) implements FailedQueues {
+
+    @Override
+    public Mono<List<JobListing.Listed>> former(String prefix, int limit) {
+        return listing.inQueues(QueueNames.FORMER_FAILED + ":" + prefix, limit, false);
+    }
+
+    @Override
+    public Mono<Boolean> adopt(JobListing.Listed former, String queue) {
+        return script.call("adopt", former.queue(), former.trigger().key(), queue, JobEncoding.time(former.at()))
+                .map(ScriptReply::flag);
+    }
+
+    @Override
+    public Mono<List<Kept>> oldest(String queue, Instant until, int limit) {
+        return script.pages("oldest", "", List.of(queue, JobEncoding.time(until), limit), RedisFailedQueues::kept)
+                .concatMapIterable(page -> page, 1)
+                .take(limit)
+                .collectList();
+    }
+
+    private static List<Kept> kept(ScriptReply reply) {
+        List<Kept> found = new ArrayList<>();
+        while (reply.hasNext()) {
+            found.add(new Kept(reply.text(), reply.number()));
+        }
+        return found;
+    }
+
+    @Override
+    public Mono<Long> bytes(String queue) {
+        return script.call("bytes", queue).map(ScriptReply::number);
+    }
+
+    @Override
+    public Mono<Boolean> retry(String queue, String key, Instant now) {
+        return script.call("retry", queue, key, JobEncoding.time(now)).map(ScriptReply::flag);
+    }
+
+    @Override
+    public Mono<Boolean> discard(String queue, String key, Instant until) {
+        return script.call("discard", queue, key, JobEncoding.time(until)).map(ScriptReply::flag);
+    }
+}

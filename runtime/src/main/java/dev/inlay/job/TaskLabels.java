@@ -1,0 +1,31 @@
+package dev.inlay.job;
+
+import dev.inlay.job.internal.control.TaskText;
+import dev.inlay.job.internal.run.DataTypes;
+import dev.inlay.job.internal.run.JobRegistry;
+import dev.inlay.job.internal.trigger.TaskNames;
+
+/** Stores what a search finds a new task by. */
+final class TaskLabels {
+
+    private TaskLabels() {}
+
+    static String nameOf(String method, TaskOptions options) {
+        String label = options.label();
+        return options.key() == null && label != null ? TaskNames.withLabel(method, label) : TaskNames.of(method, options.key());
+    }
+
+    /** Returns the type of the task's data with its label, and with its key if the name has only a hash of the key. */
+    static String addTo(String dataType, String name, TaskOptions options, JobRegistry registry) {
+        String key = options.key();
+        String label = options.label();
+        String type = key == null || TaskNames.keyOf(name) != null
+                ? dataType
+                : DataTypes.withEntry(dataType, TaskText.KEY, TaskText.stored(key));
+        if (label != null) {
+            type = DataTypes.withEntry(type, TaskText.LABEL, label);
+            registry.labels().add(name, type);
+        }
+        return type;
+    }
+}

@@ -1,0 +1,86 @@
+package dev.inlay.job.internal.control;
+
+import com.fasterxml.jackson.annotation.JsonInclude;
+import dev.inlay.app.JobMessages;
+import dev.inlay.codec.JsonText;
+import dev.inlay.job.internal.store.ListedData;
+import dev.inlay.job.internal.trigger.TaskNames;
+import dev.inlay.scheduler.JobData;
+import java.nio.charset.StandardCharsets;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * What people know a task by. The label, and a key that the name has only as a hash, are entries in the type of the task's data.
+ *
+ * @param arguments JSON
+ */
+@JsonInclude(JsonInclude.Include.NON_NULL)
+public record TaskText(@Nullable String key, @Nullable String label, @Nullable String arguments) {
+
+    public static final String LABEL = "inlay.label";
+    public static final String KEY = "inlay.key";
+
+    static final TaskText NONE = new TaskText(null, null, null);
+
+    private static final int MAX_LENGTH = 200;
+
+    /** Larger arguments would use up the history. */
+    private static final int MAX_KEPT_ARGUMENTS = 256;
+
+    /** The type may be cut off, and so be no JSON. */
+    private static final Pattern ENTRY =
+            Pattern.compile("\"(" + Pattern.quote(LABEL) + "|" + Pattern.quote(KEY) + ")\":(\"(?:[^\"\\\\]++|\\\\.)*+\")");
+
+    /** A key or a label as it is stored: one short line. */
+    public static String stored(String text) {
+        String line = text.replaceAll("[\\p{Cc}\\p{Cs}]+", " ").strip();
+        return line.codePointCount(0, line.length()) <= MAX_LENGTH ? line : line.substring(0, line.offsetByCodePoints(0, MAX_LENGTH));
+    }
+
+    static TaskText of(String job, ListedData data, boolean withArguments) {
+        byte[] body = withArguments ? JobMessages.body(data.data()) : new byte[0];
+        return of(job, data.type(), body.length > 0 && JsonText.isDocument(body) ? new String(body, StandardCharsets.UTF_8) : null);
+    }
+
+    /** What the history keeps of a task that has succeeded; null for nothing. */
+    public static @Nullable TaskText forHistory(String job, JobData data, boolean withArguments) {
+        if (!job.startsWith(TaskNames.PREFIX)) {
+            return null;
+        }
+        TaskText text = of(job, ListedData.of(data), withArguments && data.value().length <= MAX_KEPT_ARGUMENTS);
+        return text.equals(NONE) ? null : text;
+    }
+
+    /** Null if the task has none. */
+    public static @Nullable String labelOf(String job, String dataType) {
+        return of(job, dataType, null).label();
+    }
+
+    private static TaskText of(String job, String dataType, @Nullable String arguments) {
+        String key = TaskNames.keyOf(job);
+        String label = null;
+        if (dataType.contains(LABEL) || dataType.contains(KEY)) {
+            for (Matcher entry = ENTRY.matcher(dataType); entry.find(); ) {
+                String value = JsonText.text(entry.group(2).getBytes(StandardCharsets.UTF_8));
+                label = entry.group(1).equals(LABEL) ? value : label;
+                key = entry.group(1).equals(KEY) ? value : key;
+            }
+        }
+        return new TaskText(key, label, arguments);
+    }
+
+    boolean hasKeyOrLabel() {
+        return key != null || label != null;
+    }
+
+    /** Estimates the characters of its JSON. */
+    public int size() {
+        return 50 + length(key) + length(label) + length(arguments);
+    }
+
+    private static int length(@Nullable String text) {
+        return text == null ? 0 : text.length();
+    }
+}

@@ -10,6 +10,7 @@ import dev.inlay.job.TaskInfo;
 import dev.inlay.job.TaskOptions;
 import dev.inlay.job.TaskQuery;
 import dev.inlay.job.TaskState;
+import dev.inlay.test.TestTime;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;

@@ -180,6 +180,7 @@ public abstract class TaskSearchContract extends SchedulerContract {
         assertThat(find(failure.id())).containsExactly(found.get(2));
         assertThatThrownBy(() -> client.search(TaskQuery.all().withPageToken("no token")))
                 .hasMessageContaining("the page token is invalid");
+        ended.tryEmitEmpty();
     }
 
     @Test

@@ -103,7 +103,9 @@ record DefaultJobClient(RawJobClient jobs, JobScheduler scheduler, JobRegistry h
         return jobOf(
                 name,
                 options.schedule().withFailurePolicy(method.policy().fallback()),
-                new JobData(handlers.stamp(method, TaskLabels.addTo(dataType, name, options, handlers)), recorded.arguments()));
+                new JobData(
+                        handlers.stamp(method, TaskLabels.addTo(dataType, name, options, handlers)),
+                        recorded.arguments()));
     }
 
     Mono<Void> store(dev.inlay.scheduler.Job task) {

@@ -81,7 +81,8 @@ record DefaultJobInspection(JobRegistry registry, DeclaredJobs declared) impleme
     }
 
     private <Q, A> Mono<A> call(ControlCall<Q, A> operation, Q request) {
-        return registry.control(operation, request).onErrorMap(JobSchedulerException.class, DefaultJobInspection::failure);
+        return registry.control(operation, request)
+                .onErrorMap(JobSchedulerException.class, DefaultJobInspection::failure);
     }
 
     static RuntimeException failure(JobSchedulerException error) {

@@ -12,7 +12,9 @@ final class TaskLabels {
 
     static String nameOf(String method, TaskOptions options) {
         String label = options.label();
-        return options.key() == null && label != null ? TaskNames.withLabel(method, label) : TaskNames.of(method, options.key());
+        return options.key() == null && label != null
+                ? TaskNames.withLabel(method, label)
+                : TaskNames.of(method, options.key());
     }
 
     /** Returns the type of the task's data with its label, and with its key if the name has only a hash of the key. */

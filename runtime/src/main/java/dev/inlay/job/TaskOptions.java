@@ -67,7 +67,8 @@ public final class TaskOptions {
     public TaskOptions withLabel(String label) {
         String stored = TaskText.stored(Objects.requireNonNull(label, "the label of a task is null"));
         if (stored.isEmpty()) {
-            throw new IllegalArgumentException("the label of a task is blank (expected: a text, as 'Mail for order 4711')");
+            throw new IllegalArgumentException(
+                    "the label of a task is blank (expected: a text, as 'Mail for order 4711')");
         }
         return new TaskOptions(schedule, key, stored);
     }
@@ -76,11 +77,13 @@ public final class TaskOptions {
         return schedule;
     }
 
-    @Nullable String key() {
+    @Nullable
+    String key() {
         return key;
     }
 
-    @Nullable String label() {
+    @Nullable
+    String label() {
         return label;
     }
 
@@ -88,7 +91,8 @@ public final class TaskOptions {
     public boolean equals(@Nullable Object other) {
         return other instanceof TaskOptions options
                 && schedule.equals(options.schedule)
-                && Objects.equals(key, options.key) && Objects.equals(label, options.label);
+                && Objects.equals(key, options.key)
+                && Objects.equals(label, options.label);
     }
 
     @Override
@@ -98,6 +102,7 @@ public final class TaskOptions {
 
     @Override
     public String toString() {
-        return "TaskOptions[due=" + schedule.dueTime() + ", key=" + key + (label == null ? "" : ", label=" + label) + "]";
+        return "TaskOptions[due=" + schedule.dueTime() + ", key=" + key + (label == null ? "" : ", label=" + label)
+                + "]";
     }
 }

@@ -124,7 +124,8 @@ public final class TaskQuery {
         return value;
     }
 
-    @Nullable TaskState state() {
+    @Nullable
+    TaskState state() {
         return state;
     }
 
@@ -166,7 +167,7 @@ public final class TaskQuery {
 
     @Override
     public String toString() {
-        return "TaskQuery[state=" + state + ", method=" + method + ", text=" + text + ", limit=" + limit + ", pageToken="
-                + pageToken + ", withArguments=" + withArguments + "]";
+        return "TaskQuery[state=" + state + ", method=" + method + ", text=" + text + ", limit=" + limit
+                + ", pageToken=" + pageToken + ", withArguments=" + withArguments + "]";
     }
 }

@@ -171,7 +171,10 @@ final class SchedulerServer implements SmartLifecycle {
                 TRIM_INTERVAL,
                 Mono.defer(() -> store.failedTriggers()
                         .trim(JobKeys.FAILED, Retention.PER_METHOD, clock.time().now())
-                        .then(store.isShared() ? Mono.empty() : store.failedTriggers().limitAll(ALL_FAILED))
+                        .then(
+                                store.isShared()
+                                        ? Mono.empty()
+                                        : store.failedTriggers().limitAll(ALL_FAILED))
                         .then(store.documents().expire(clock.time().now()))),
                 time);
     }

@@ -52,7 +52,11 @@ public record JobProperties(
 
     /** Creates settings with the default retention. */
     public JobProperties(
-            @Nullable Boolean springCron, List<String> include, List<String> exclude, @Nullable Integer workers, History history) {
+            @Nullable Boolean springCron,
+            List<String> include,
+            List<String> exclude,
+            @Nullable Integer workers,
+            History history) {
         this(springCron, include, exclude, workers, history, null);
     }
 

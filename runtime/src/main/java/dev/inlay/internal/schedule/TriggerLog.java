@@ -87,7 +87,9 @@ public final class TriggerLog {
 
     public static void discarded(int count) {
         if (count > 0) {
-            LOG.warn("Failed triggers were discarded, because they were too old or too many for their method (see docs/jobs.md#failed-triggers): {}", count);
+            LOG.warn(
+                    "Failed triggers were discarded, because they were too old or too many for their method (see docs/jobs.md#failed-triggers): {}",
+                    count);
         }
     }
 

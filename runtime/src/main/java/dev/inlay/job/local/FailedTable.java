@@ -14,7 +14,8 @@ final class FailedTable {
     /** The order of failures: by time, and then as they were added. */
     private record Rank(Instant failed, long number) {}
 
-    private static final Comparator<Rank> OLDEST_FIRST = Comparator.comparing(Rank::failed).thenComparingLong(Rank::number);
+    private static final Comparator<Rank> OLDEST_FIRST =
+            Comparator.comparing(Rank::failed).thenComparingLong(Rank::number);
 
     private record Entry(Rank rank, KeptTrigger trigger) {}
 
@@ -30,7 +31,8 @@ final class FailedTable {
     private long added;
     private long bytes;
 
-    @Nullable KeptTrigger get(String id) {
+    @Nullable
+    KeptTrigger get(String id) {
         Entry entry = byId.get(id);
         return entry == null ? null : entry.trigger();
     }
@@ -89,20 +91,26 @@ final class FailedTable {
         return of(method).bytes;
     }
 
-    @Nullable KeptTrigger oldest(String method) {
+    @Nullable
+    KeptTrigger oldest(String method) {
         Map.Entry<Rank, KeptTrigger> first = of(method).triggers.firstEntry();
         return first == null ? null : first.getValue();
     }
 
     /** The newest first. */
     Iterable<KeptTrigger> before(String method, Instant end) {
-        return of(method).triggers.headMap(new Rank(end, Long.MIN_VALUE), false).descendingMap().values();
+        return of(method)
+                .triggers
+                .headMap(new Rank(end, Long.MIN_VALUE), false)
+                .descendingMap()
+                .values();
     }
 
     /** The newest of all methods, the newest first. */
     List<KeptTrigger> newest(int limit) {
         return byMethod.values().stream()
-                .flatMap(method -> method.triggers.descendingMap().entrySet().stream().limit(limit))
+                .flatMap(method ->
+                        method.triggers.descendingMap().entrySet().stream().limit(limit))
                 .sorted(Map.Entry.comparingByKey(OLDEST_FIRST.reversed()))
                 .limit(limit)
                 .map(Map.Entry::getValue)
@@ -111,6 +119,9 @@ final class FailedTable {
 
     /** The first from this id on, in the order of their ids. */
     List<KeptTrigger> from(String id, int limit) {
-        return JobTable.lazily(byId.tailMap(id, true).values()).limit(limit).map(Entry::trigger).toList();
+        return JobTable.lazily(byId.tailMap(id, true).values())
+                .limit(limit)
+                .map(Entry::trigger)
+                .toList();
     }
 }

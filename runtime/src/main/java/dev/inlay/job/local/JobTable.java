@@ -13,11 +13,11 @@ import java.util.Map;
 import java.util.NavigableMap;
 import java.util.NavigableSet;
 import java.util.Set;
+import java.util.Spliterator;
+import java.util.Spliterators;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.stream.Stream;
-import java.util.Spliterator;
-import java.util.Spliterators;
 import java.util.stream.StreamSupport;
 import org.jspecify.annotations.Nullable;
 
@@ -78,7 +78,8 @@ final class JobTable {
         }
     }
 
-    @Nullable Entry get(String key) {
+    @Nullable
+    Entry get(String key) {
         return entries.get(key);
     }
 
@@ -174,7 +175,8 @@ final class JobTable {
     }
 
     /** The time of the first scheduled entry; null if there is none. */
-    @Nullable Instant nextDue() {
+    @Nullable
+    Instant nextDue() {
         return scheduled.isEmpty() ? null : scheduled.first().at();
     }
 
@@ -183,7 +185,8 @@ final class JobTable {
     }
 
     /** Null unless this generation of the key is claimed. */
-    @Nullable Entry claimed(String key, long generation) {
+    @Nullable
+    Entry claimed(String key, long generation) {
         Entry entry = entries.get(key);
         return entry != null && entry.generation == generation && claimed.contains(entry) ? entry : null;
     }
@@ -205,7 +208,8 @@ final class JobTable {
         return List.copyOf(parked.keySet());
     }
 
-    @Nullable Instant oldestParked(String target) {
+    @Nullable
+    Instant oldestParked(String target) {
         NavigableSet<Entry> queue = parked.getOrDefault(target, Collections.emptyNavigableSet());
         return queue.isEmpty() ? null : queue.first().at();
     }
@@ -222,7 +226,9 @@ final class JobTable {
 
     /** The targets for which entries are parked, in any order. */
     Stream<String> targets() {
-        return parked.entrySet().stream().filter(queue -> !queue.getValue().isEmpty()).map(Map.Entry::getKey);
+        return parked.entrySet().stream()
+                .filter(queue -> !queue.getValue().isEmpty())
+                .map(Map.Entry::getKey);
     }
 
     /** The own stream of a range counts all its elements first. */

@@ -7,7 +7,6 @@ import dev.inlay.job.internal.store.FailureReport;
 import dev.inlay.job.internal.store.ListedData;
 import dev.inlay.scheduler.FailedTrigger;
 import dev.inlay.scheduler.Job;
-import dev.inlay.scheduler.JobData;
 import java.nio.charset.StandardCharsets;
 import java.time.Instant;
 import java.util.HexFormat;
@@ -26,7 +25,8 @@ import org.jspecify.annotations.Nullable;
 record KeptTrigger(String id, StoredJob job, String method, Instant failed, String reason, boolean isRetried) {
 
     /** The JSON document. It has the version of jobs. Releases up to 29c4e4d7 have stored no method. */
-    record Document(String id, JobDocument job, @Nullable String method, Instant failed, String reason, boolean retried) {}
+    record Document(
+            String id, JobDocument job, @Nullable String method, Instant failed, String reason, boolean retried) {}
 
     /** The same for all triggers of one registration of a job. */
     static String idOf(StoredJob stored) {
@@ -59,7 +59,14 @@ record KeptTrigger(String id, StoredJob job, String method, Instant failed, Stri
     FailedTrigger listed() {
         ListedData data = ListedData.of(job.job().data());
         return new FailedTrigger(
-                id, job.job().key(), job.due(), failed, job.attempts(), FailureReport.parse(reason).reason(), data.bytes(), data.data());
+                id,
+                job.job().key(),
+                job.due(),
+                failed,
+                job.attempts(),
+                FailureReport.parse(reason).reason(),
+                data.bytes(),
+                data.data());
     }
 
     byte[] encode() {
@@ -77,7 +84,8 @@ record KeptTrigger(String id, StoredJob job, String method, Instant failed, Stri
         return new KeptTrigger(
                 Objects.requireNonNull(document.id(), "it has no id"),
                 job,
-                Objects.requireNonNullElse(document.method(), FailedJobs.methodOf(job.job().key())),
+                Objects.requireNonNullElse(
+                        document.method(), FailedJobs.methodOf(job.job().key())),
                 Objects.requireNonNull(document.failed(), "it has no time"),
                 Objects.requireNonNull(document.reason(), "it has no reason"),
                 document.retried());

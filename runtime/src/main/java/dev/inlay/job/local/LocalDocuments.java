@@ -118,7 +118,8 @@ final class LocalDocuments implements DocumentStore {
         if (bytes > maxBytes) {
             Iterator<Stored> oldestFirst = within(KeyRange.of(SchedulerDocuments.RUNS))
                     // The long logs for searches give way first, so that they evict no failure.
-                    .sorted(Comparator.comparing((Stored each) -> !each.key().contains("/found/")).thenComparing(Stored::expiry))
+                    .sorted(Comparator.comparing((Stored each) -> !each.key().contains("/found/"))
+                            .thenComparing(Stored::expiry))
                     .toList()
                     .iterator();
             while (bytes > maxBytes && oldestFirst.hasNext()) {

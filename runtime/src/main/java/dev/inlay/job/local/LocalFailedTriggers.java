@@ -84,7 +84,8 @@ final class LocalFailedTriggers implements FailedTriggerStore {
         return storage.load(KeptTrigger::decode)
                 .collectSortedList(Comparator.comparing(KeptTrigger::failed))
                 .filter(stored -> !stored.isEmpty())
-                .delayUntil(stored -> RetentionRules.read(documents.get(), prefix).doOnNext(found -> rules = found))
+                .delayUntil(
+                        stored -> RetentionRules.read(documents.get(), prefix).doOnNext(found -> rules = found))
                 .flatMap(stored -> {
                     synchronized (table) {
                         stored.forEach(this::put);
@@ -127,7 +128,10 @@ final class LocalFailedTriggers implements FailedTriggerStore {
         return retried.containsKey(trigger.id())
                 || (other != null
                         && !(other.job().created().equals(trigger.job().created())
-                                && other.job().job().key().equals(trigger.job().job().key())));
+                                && other.job()
+                                        .job()
+                                        .key()
+                                        .equals(trigger.job().job().key())));
     }
 
     private boolean isMemoryFull(String method) {
@@ -149,7 +153,9 @@ final class LocalFailedTriggers implements FailedTriggerStore {
     /** The first failed triggers with greater keys. The caller holds the lock. */
     List<KeptTrigger> after(String key, int limit) {
         String id = LocalJobKeys.failedId(key);
-        return id != null || key.compareTo(JobKeys.FAILED) < 0 ? failed.from(id == null ? "" : id + "\0", limit) : List.of();
+        return id != null || key.compareTo(JobKeys.FAILED) < 0
+                ? failed.from(id == null ? "" : id + "\0", limit)
+                : List.of();
     }
 
     private <T> Mono<T> afterTrim(Instant now, Supplier<T> read) {
@@ -173,7 +179,9 @@ final class LocalFailedTriggers implements FailedTriggerStore {
 
     @Override
     public Mono<List<String>> queues(String ignored, Instant now) {
-        return afterTrim(now, () -> failed.methods().stream().map(method -> QueueNames.failed(prefix, method)).toList());
+        return afterTrim(now, () -> failed.methods().stream()
+                .map(method -> QueueNames.failed(prefix, method))
+                .toList());
     }
 
     @Override
@@ -242,7 +250,9 @@ final class LocalFailedTriggers implements FailedTriggerStore {
         return Mono.defer(() -> {
             List<String> removed = new ArrayList<>();
             synchronized (table) {
-                failed.methods().forEach(method -> removed.addAll(removeOldest(method, oldest -> isExcess(oldest, limits, now))));
+                failed.methods()
+                        .forEach(method ->
+                                removed.addAll(removeOldest(method, oldest -> isExcess(oldest, limits, now))));
                 setExpiry();
             }
             return discarded(removed);
@@ -251,7 +261,9 @@ final class LocalFailedTriggers implements FailedTriggerStore {
 
     private List<String> removeOldest(String method, Predicate<KeptTrigger> isExcess) {
         List<String> removed = new ArrayList<>();
-        for (KeptTrigger oldest = failed.oldest(method); oldest != null && isExcess.test(oldest); oldest = failed.oldest(method)) {
+        for (KeptTrigger oldest = failed.oldest(method);
+                oldest != null && isExcess.test(oldest);
+                oldest = failed.oldest(method)) {
             remove(oldest.id());
             removed.add(oldest.id());
         }
@@ -268,8 +280,10 @@ final class LocalFailedTriggers implements FailedTriggerStore {
 
     private boolean isExcess(KeptTrigger oldest, Retention limits, Instant now) {
         int count = failed.size(oldest.method());
-        boolean isTooMuch = count > limits.count() || (count > 1 && failed.bytes(oldest.method()) > Retention.PER_METHOD.bytes());
-        return (isTooMuch && rules.of(oldest.method()).hasSizeLimit()) || !endOf(oldest).isAfter(now);
+        boolean isTooMuch =
+                count > limits.count() || (count > 1 && failed.bytes(oldest.method()) > Retention.PER_METHOD.bytes());
+        return (isTooMuch && rules.of(oldest.method()).hasSizeLimit())
+                || !endOf(oldest).isAfter(now);
     }
 
     private Instant endOf(KeptTrigger trigger) {

@@ -20,7 +20,8 @@ record LocalJobListing(JobTable table, FailedTable failed, LocalJobMessages mess
     private static final String CLAIMED = QueueNames.CLAIMED + 0;
 
     private String prefix() {
-        return JobKeys.failedOf(messages.app().namespaceOrDefault(), messages.app().appId());
+        return JobKeys.failedOf(
+                messages.app().namespaceOrDefault(), messages.app().appId());
     }
 
     private <T> Mono<T> locked(Supplier<T> read) {
@@ -70,7 +71,8 @@ record LocalJobListing(JobTable table, FailedTable failed, LocalJobMessages mess
             case PARKED -> table.parkedFor(QueueNames.targetOf(queue));
             case CLAIMED ->
                 table.claimed().stream()
-                        .sorted(Comparator.comparing((JobTable.Entry entry) -> entry.progress().at())
+                        .sorted(Comparator.comparing((JobTable.Entry entry) ->
+                                        entry.progress().at())
                                 .thenComparing(JobTable.Entry::key));
         };
     }
@@ -131,7 +133,13 @@ record LocalJobListing(JobTable table, FailedTable failed, LocalJobMessages mess
     private Listed listed(KeptTrigger kept) {
         Trigger last = messages.trigger(prefix() + kept.id(), 0, JobProgress.restored(kept.job()));
         return new Listed(
-                new Trigger(last.key(), 0, last.target(), last.progress(), FailedJobs.definition(last, kept.reason()), last.dataBytes()),
+                new Trigger(
+                        last.key(),
+                        0,
+                        last.target(),
+                        last.progress(),
+                        FailedJobs.definition(last, kept.reason()),
+                        last.dataBytes()),
                 QueueNames.failed(prefix(), kept.method()),
                 kept.failed().truncatedTo(ChronoUnit.MICROS),
                 ListedData.of(kept.job().job().data()));

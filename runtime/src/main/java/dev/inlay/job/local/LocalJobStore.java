@@ -118,7 +118,8 @@ final class LocalJobStore implements JobStore {
     }
 
     /** Null if there is no job with this key. */
-    @Nullable StoredJob stored(String key) {
+    @Nullable
+    StoredJob stored(String key) {
         synchronized (table) {
             Entry entry = table.get(key);
             return entry == null ? null : entry.progress().job();
@@ -323,7 +324,9 @@ final class LocalJobStore implements JobStore {
                     job, progress.created(), progress.due(), progress.triggered(), progress.failures() + 1);
             String id = retryOf == null ? KeptTrigger.idOf(last) : retryOf;
             // In this order, a crash in between repeats the trigger instead of losing it.
-            return logFailure(failed.keep(new KeptTrigger(id, last, FailedJobs.methodOf(trigger), now, report, false), retryOf != null)
+            return logFailure(failed.keep(
+                            new KeptTrigger(id, last, FailedJobs.methodOf(trigger), now, report, false),
+                            retryOf != null)
                     .then(retryOf == null ? writes.write(trigger.key()) : Mono.empty()));
         });
     }

@@ -146,7 +146,9 @@ class LocalLimitsTests {
         respond(Mono.error(new IllegalStateException("no")));
         JobKey payout = new JobKey(JobTarget.actor("Account", "1"), "payout");
         scheduler.deliverReminders(Set.of("Account"), job -> Mono.error(new IllegalStateException("no")));
-        scheduler.schedule(new Job(payout, null, "0s", null, null, JobData.NONE, null), true).block();
+        scheduler
+                .schedule(new Job(payout, null, "0s", null, null, JobData.NONE, null), true)
+                .block();
         advance(10);
         for (String name : List.of("a", "b", "c", "d")) {
             schedule(name, 200 * KIB);

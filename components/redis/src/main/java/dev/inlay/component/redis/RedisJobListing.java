@@ -28,7 +28,14 @@ record RedisJobListing(JobScript script) implements JobListing {
     @Override
     public Mono<List<Listed>> inQueue(String queue, Place from, int limit, boolean withData) {
         Instant time = from.time();
-        return read("inQueue", queue, limit, withData, time == null ? "" : JobEncoding.time(time), from.skipped(), QueueNames.isFailed(queue));
+        return read(
+                "inQueue",
+                queue,
+                limit,
+                withData,
+                time == null ? "" : JobEncoding.time(time),
+                from.skipped(),
+                QueueNames.isFailed(queue));
     }
 
     @Override
@@ -60,7 +67,9 @@ record RedisJobListing(JobScript script) implements JobListing {
             found.add(new Listed(
                     trigger,
                     queue,
-                    queue.startsWith(QueueNames.FORMER_FAILED) ? JobEncoding.invertedTime(job.at()) : JobEncoding.time(job.at()),
+                    queue.startsWith(QueueNames.FORMER_FAILED)
+                            ? JobEncoding.invertedTime(job.at())
+                            : JobEncoding.time(job.at()),
                     ListedData.of(data == null ? null : data.toByteArray(), trigger.dataBytes())));
         }
         return found;

@@ -3,7 +3,6 @@ package dev.inlay.component.redis;
 import com.google.protobuf.Any;
 import com.google.protobuf.UnsafeByteOperations;
 import dev.inlay.internal.schedule.NextAttempt;
-import dev.inlay.internal.schedule.Retention;
 import dev.inlay.job.internal.store.DocumentStore;
 import dev.inlay.job.internal.store.FailedJobs;
 import dev.inlay.job.internal.store.FailedTriggerStore;

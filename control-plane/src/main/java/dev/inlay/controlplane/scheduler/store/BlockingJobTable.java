@@ -1,7 +1,6 @@
 package dev.inlay.controlplane.scheduler.store;
 
 import com.google.protobuf.Any;
-import dev.inlay.internal.schedule.Retention;
 import dev.inlay.internal.sql.Session;
 import dev.inlay.job.internal.sql.FailedStatements;
 import dev.inlay.job.internal.sql.JobStatements;

@@ -41,7 +41,8 @@ final class MethodStatuses {
     }
 
     /** Null if the store cannot be read. While the store is slow, and on an event loop, the result is that of the previous read. */
-    @Nullable JobMethodStatus get(String method) {
+    @Nullable
+    JobMethodStatus get(String method) {
         if (refreshes.tryAcquire() && !isReading.getAndSet(true)) {
             refresh();
         }
@@ -49,7 +50,8 @@ final class MethodStatuses {
     }
 
     /** The number of failed triggers of a method; null as for {@link #get}. */
-    @Nullable Long failed(String method) {
+    @Nullable
+    Long failed(String method) {
         return get(method) == null ? null : failed.get(method);
     }
 
@@ -57,7 +59,8 @@ final class MethodStatuses {
     private Mono<Void> countFailed(Set<String> methods) {
         return inspection
                 .countFailed()
-                .map(counts -> methods.stream().collect(Collectors.toMap(name -> name, name -> counts.getOrDefault(name, 0L))))
+                .map(counts ->
+                        methods.stream().collect(Collectors.toMap(name -> name, name -> counts.getOrDefault(name, 0L))))
                 .onErrorReturn(Map.of())
                 .doOnNext(counts -> failed = counts)
                 .then();

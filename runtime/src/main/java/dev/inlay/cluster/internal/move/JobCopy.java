@@ -14,8 +14,12 @@ import reactor.core.publisher.Mono;
 record JobCopy(List<JobExport> sources, JobImport target, StateKeys keys) {
 
     /** The other documents describe running instances. */
-    private static final List<String> LASTING =
-            List.of(SchedulerDocuments.CONTRACT, SchedulerDocuments.PAUSED, SchedulerDocuments.RUNS, SchedulerDocuments.RETENTION, SchedulerDocuments.LABELS);
+    private static final List<String> LASTING = List.of(
+            SchedulerDocuments.CONTRACT,
+            SchedulerDocuments.PAUSED,
+            SchedulerDocuments.RUNS,
+            SchedulerDocuments.RETENTION,
+            SchedulerDocuments.LABELS);
 
     private static final int DOCUMENTS_OF_A_PAGE = 8;
 

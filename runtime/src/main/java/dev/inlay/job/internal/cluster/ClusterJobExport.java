@@ -13,12 +13,9 @@ import dev.inlay.job.internal.trigger.JobKeys;
 import dev.inlay.job.internal.trigger.Trigger;
 import dev.inlay.job.remote.internal.ExtraFields;
 import dev.inlay.protocol.internal.scheduler.NamedJob;
-import dev.inlay.scheduler.FailedTrigger;
-import dev.inlay.scheduler.FailedTriggers;
 import dev.inlay.scheduler.Job;
 import dev.inlay.time.TimeSource;
 import java.time.Instant;
-import java.util.Map;
 import reactor.core.publisher.Flux;
 import reactor.core.publisher.Mono;
 
@@ -30,7 +27,12 @@ public record ClusterJobExport(JobStore store, AppIdentity app, TimeSource time)
     @Override
     public Flux<Entry> jobs() {
         return ClusterJobs.scan(store)
-                .concatMap(trigger -> Mono.zip(store.get(trigger.key()), failedAt(trigger), (job, failed) -> entry(trigger, job, failed)), 0);
+                .concatMap(
+                        trigger -> Mono.zip(
+                                store.get(trigger.key()),
+                                failedAt(trigger),
+                                (job, failed) -> entry(trigger, job, failed)),
+                        0);
     }
 
     /** A job that has not failed has no such time, and gets any. */
@@ -55,7 +57,11 @@ public record ClusterJobExport(JobStore store, AppIdentity app, TimeSource time)
 
     @Override
     public Flux<Document> documents() {
-        return Flux.just(SchedulerDocuments.PAUSED, SchedulerDocuments.CONTRACT, SchedulerDocuments.RETENTION, SchedulerDocuments.LABELS)
+        return Flux.just(
+                        SchedulerDocuments.PAUSED,
+                        SchedulerDocuments.CONTRACT,
+                        SchedulerDocuments.RETENTION,
+                        SchedulerDocuments.LABELS)
                 .concatMap(prefix -> store.documents().scan(KeyRange.of(prefix), DOCUMENTS_OF_A_PAGE))
                 .map(found -> new Document(found.key(), found.content(), TriggerRule.NEVER));
     }

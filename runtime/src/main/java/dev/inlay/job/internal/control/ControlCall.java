@@ -57,12 +57,12 @@ public record ControlCall<Q, A>(
             new ControlCall<>("SearchTasks", TaskFilter.class, TaskPage.class, TaskSearch::page);
     public static final ControlCall<TaskFilter, TaskCount> COUNT_TASKS =
             new ControlCall<>("CountTasks", TaskFilter.class, TaskCount.class, TaskCounter::count);
-    public static final ControlCall<String, TaskCount> COUNT_FAILED =
-            new ControlCall<>("CountFailed", String.class, TaskCount.class, (store, none) -> TaskCounter.allFailed(store));
+    public static final ControlCall<String, TaskCount> COUNT_FAILED = new ControlCall<>(
+            "CountFailed", String.class, TaskCount.class, (store, none) -> TaskCounter.allFailed(store));
     public static final ControlCall<LabelIndex.Entry[], Boolean> INDEX_LABELS =
             new ControlCall<>("IndexLabels", LabelIndex.Entry[].class, Boolean.class, LabelIndex::add);
-    public static final ControlCall<RetentionRules, Boolean> SET_RETENTION = new ControlCall<>(
-            "SetRetention", RetentionRules.class, Boolean.class, (store, rules) -> store.jobs()
+    public static final ControlCall<RetentionRules, Boolean> SET_RETENTION =
+            new ControlCall<>("SetRetention", RetentionRules.class, Boolean.class, (store, rules) -> store.jobs()
                     .failedTriggers()
                     .retain(store.failedPrefix(), rules)
                     .thenReturn(true));

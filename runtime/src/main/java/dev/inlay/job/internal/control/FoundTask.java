@@ -12,7 +12,10 @@ import reactor.core.publisher.Flux;
  * @param task null if it is no match. It still tells how far the search has come
  * @param unread the key in the store if the task was read without its data, and so lacks its label and its arguments
  */
-record FoundTask(TaskPosition position, @Nullable TaskInfo task, @Nullable String unread) {
+record FoundTask(
+        TaskPosition position,
+        @Nullable TaskInfo task,
+        @Nullable String unread) {
 
     static final Comparator<FoundTask> ORDER = Comparator.comparing(FoundTask::position);
 

@@ -39,7 +39,9 @@ public final class LabelIndex {
         List<DocumentStore.Document> documents = Stream.of(entries)
                 .distinct()
                 .map(entry -> new DocumentStore.Document(
-                        store.key(SchedulerDocuments.LABELS, entry.tag() + Sha256.hex(entry.task()).substring(0, NAME_DIGITS)),
+                        store.key(
+                                SchedulerDocuments.LABELS,
+                                entry.tag() + Sha256.hex(entry.task()).substring(0, NAME_DIGITS)),
                         SchedulerDocuments.encode(new Stored(entry.task(), now))))
                 .toList();
         return store.documents()
@@ -51,17 +53,21 @@ public final class LabelIndex {
     /** The keys are hashes, so a random key gives a fair sample, and no instance has to remember where it was. */
     private static Mono<Void> sweep(ApplicationStore store, int size, Instant now) {
         KeyRange all = store.all(SchedulerDocuments.LABELS);
-        String from = all.from() + HexFormat.of().toHexDigits(ThreadLocalRandom.current().nextInt());
+        String from = all.from()
+                + HexFormat.of().toHexDigits(ThreadLocalRandom.current().nextInt());
         return store.documents()
                 .read(new KeyRange(from, all.to()), size)
                 .flatMapIterable(sample -> sample)
-                .concatWith(store.documents().read(new KeyRange(all.from(), from), size).flatMapIterable(rest -> rest))
+                .concatWith(store.documents()
+                        .read(new KeyRange(all.from(), from), size)
+                        .flatMapIterable(rest -> rest))
                 .take(size)
                 .filter(entry -> decode(entry).written().isBefore(now.minus(MIN_AGE)))
                 .concatMap(entry -> new TaskLookup(store)
                         .named(decode(entry).task())
                         .hasElements()
-                        .flatMap(exists -> exists ? Mono.empty() : store.documents().delete(KeyRange.only(entry.key()))))
+                        .flatMap(exists ->
+                                exists ? Mono.empty() : store.documents().delete(KeyRange.only(entry.key()))))
                 .then();
     }
 

@@ -19,7 +19,6 @@ import java.util.function.BiConsumer;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.regex.Pattern;
-import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import reactor.core.publisher.Flux;
 import reactor.core.publisher.Mono;
@@ -94,7 +93,9 @@ final class RunHistory {
 
     /** The method of a log or of a segment. */
     static String methodOf(ApplicationStore store, String key) {
-        return SEGMENT_END.matcher(key.substring(store.all(SchedulerDocuments.RUNS).from().length())).replaceFirst("");
+        return SEGMENT_END
+                .matcher(key.substring(store.all(SchedulerDocuments.RUNS).from().length()))
+                .replaceFirst("");
     }
 
     /** Those that have a history. It reads one segment of each log. */
@@ -120,16 +121,19 @@ final class RunHistory {
      *
      * @param texts those of the tasks that have succeeded, by the ids of their runs
      */
-    static Mono<Void> append(ApplicationStore store, List<JobRun> runs, Map<String, TaskText> texts, HistoryLimits limits) {
+    static Mono<Void> append(
+            ApplicationStore store, List<JobRun> runs, Map<String, TaskText> texts, HistoryLimits limits) {
         Map<LogOfMethod, List<String>> byLog = new HashMap<>();
-        BiConsumer<LogOfMethod, String> add = (log, line) -> byLog.computeIfAbsent(log, absent -> new ArrayList<>()).add(line);
+        BiConsumer<LogOfMethod, String> add = (log, line) ->
+                byLog.computeIfAbsent(log, absent -> new ArrayList<>()).add(line);
         for (JobRun run : runs) {
             TaskText text = texts.get(run.id());
             String line = SchedulerDocuments.encode(run);
             if (text != null && text.hasKeyOrLabel()) {
                 add.accept(
                         new LogOfMethod(run.method(), Log.FOUND),
-                        SchedulerDocuments.encode(new Success(run.id(), run.job(), null, run.attempt(), run.started(), run.duration(), text)));
+                        SchedulerDocuments.encode(new Success(
+                                run.id(), run.job(), null, run.attempt(), run.started(), run.duration(), text)));
             } else if (text != null) {
                 line = line.substring(0, line.length() - 1) + ",\"task\":" + SchedulerDocuments.encode(text) + "}";
             }
@@ -160,7 +164,8 @@ final class RunHistory {
         return segments;
     }
 
-    private static Mono<Void> appendSegment(ApplicationStore store, LogOfMethod target, String lines, HistoryLimits limits) {
+    private static Mono<Void> appendSegment(
+            ApplicationStore store, LogOfMethod target, String lines, HistoryLimits limits) {
         String log = log(store, target.method(), target.log());
         DocumentStore documents = store.documents();
         Instant now = store.time().now();
@@ -219,15 +224,18 @@ final class RunHistory {
      *
      * @param mayMatch gets each segment, and then each line of the segments that it has accepted
      */
-    static <T> Flux<T> lines(ApplicationStore store, String log, Predicate<String> mayMatch, int pageSize, Class<T> type) {
+    static <T> Flux<T> lines(
+            ApplicationStore store, String log, Predicate<String> mayMatch, int pageSize, Class<T> type) {
         return store.documents()
                 .scan(KeyRange.of(log), pageSize)
                 .filter(segment -> mayMatch.test(segment.content()))
                 .concatMap(
                         segment -> {
-                            List<String> lines = new ArrayList<>(segment.content().lines().filter(mayMatch).toList());
+                            List<String> lines = new ArrayList<>(
+                                    segment.content().lines().filter(mayMatch).toList());
                             Collections.reverse(lines);
-                            return Flux.fromIterable(lines).map(line -> SchedulerDocuments.decode(segment.key(), line, type));
+                            return Flux.fromIterable(lines)
+                                    .map(line -> SchedulerDocuments.decode(segment.key(), line, type));
                         },
                         0);
     }

@@ -17,7 +17,12 @@ import org.jspecify.annotations.Nullable;
  * @param isFirst whether to look for the runs of instances that have crashed
  */
 public record RunReport(
-        String instance, @Nullable Active active, List<JobRun> ended, Map<String, TaskText> texts, HistoryLimits limits, boolean isFirst) {
+        String instance,
+        @Nullable Active active,
+        List<JobRun> ended,
+        Map<String, TaskText> texts,
+        HistoryLimits limits,
+        boolean isFirst) {
 
     /** An instance repeats what is active at least this often. */
     public static final Duration RENEWAL_INTERVAL = Duration.ofSeconds(10);

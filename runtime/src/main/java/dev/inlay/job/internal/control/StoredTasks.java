@@ -146,10 +146,12 @@ final class StoredTasks {
             case DUE ->
                 merge(Flux.concat(parkedQueues(), claimedQueues(), Mono.just(QueueNames.SCHEDULED))
                         .map(walk)
-                        .concatWith(Mono.just(FoundTask.first(waitingForKeys(false).map(job -> unordered(job, state)), after, needed))));
+                        .concatWith(Mono.just(FoundTask.first(
+                                waitingForKeys(false).map(job -> unordered(job, state)), after, needed))));
             case SCHEDULED ->
                 ofSmallMethod()
-                        .map(all -> FoundTask.first(Flux.fromIterable(all).map(job -> unordered(job, state)), after, needed))
+                        .map(all -> FoundTask.first(
+                                Flux.fromIterable(all).map(job -> unordered(job, state)), after, needed))
                         .defaultIfEmpty(Flux.defer(() -> walk.apply(QueueNames.SCHEDULED)))
                         .flatMapMany(tasks -> tasks);
             case SUCCEEDED -> new SucceededTasks(store, filter).inOrder(after, needed);
@@ -185,7 +187,9 @@ final class StoredTasks {
             from = new JobListing.Place(now.plus(1, ChronoUnit.MICROS), 0);
         }
         return listing.walk(queue, from, firstPage, false)
-                .takeWhile(step -> !isScheduled || state != TaskState.DUE || !step.job().at().isAfter(now))
+                .takeWhile(step -> !isScheduled
+                        || state != TaskState.DUE
+                        || !step.job().at().isAfter(now))
                 .map(step -> new FoundTask(
                         TaskPosition.inQueue(state, step),
                         matching(step.job(), state),
@@ -217,8 +221,8 @@ final class StoredTasks {
         return queues.collectList().flatMapMany(all -> {
             int each = Math.max(MIN_OF_QUEUE, Math.min(MAX_OF_QUEUE, MAX_OF_QUEUES / Math.max(1, all.size())));
             return Flux.fromIterable(all)
-                    .concatMap(queue -> atMost(
-                            each, listing.walk(queue, JobListing.Place.FIRST, each % JobListing.PAGE + 1, true)))
+                    .concatMap(queue ->
+                            atMost(each, listing.walk(queue, JobListing.Place.FIRST, each % JobListing.PAGE + 1, true)))
                     .map(JobListing.Step::job);
         });
     }
@@ -297,6 +301,8 @@ final class StoredTasks {
             return QueueNames.methodOfFailed(job.queue());
         }
         String named = FailedJobs.methodOf(key);
-        return named.equals(JobMethodStatus.OTHER) ? Objects.requireNonNullElse(methodsOfJobs.get(key.name()), named) : named;
+        return named.equals(JobMethodStatus.OTHER)
+                ? Objects.requireNonNullElse(methodsOfJobs.get(key.name()), named)
+                : named;
     }
 }

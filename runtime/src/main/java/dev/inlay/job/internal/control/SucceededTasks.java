@@ -24,7 +24,8 @@ record SucceededTasks(ApplicationStore store, TaskFilter filter) {
     /** The first after a position, which is null for the beginning. */
     Flux<FoundTask> inOrder(@Nullable TaskPosition after, int needed) {
         return FoundTask.first(
-                logs().concatMap(log -> enough(read(log).filter(found -> found.position().isAfter(after)), needed)),
+                logs().concatMap(log ->
+                        enough(read(log).filter(found -> found.position().isAfter(after)), needed)),
                 after,
                 needed);
     }
@@ -38,7 +39,8 @@ record SucceededTasks(ApplicationStore store, TaskFilter filter) {
     private Flux<String> logs() {
         return (filter.methods().isEmpty() ? RunHistory.methods(store) : Flux.fromIterable(filter.methods()))
                 .concatMapIterable(method -> List.of(
-                        RunHistory.log(store, method, RunHistory.Log.FOUND), RunHistory.log(store, method, RunHistory.Log.OTHER)));
+                        RunHistory.log(store, method, RunHistory.Log.FOUND),
+                        RunHistory.log(store, method, RunHistory.Log.OTHER)));
     }
 
     private static Flux<FoundTask> enough(Flux<FoundTask> log, int needed) {
@@ -64,7 +66,9 @@ record SucceededTasks(ApplicationStore store, TaskFilter filter) {
                 .map(run -> describe(run, method))
                 .filter(task -> !task.time().isBefore(oldest) && matcher.test(task))
                 .map(task -> new FoundTask(
-                        new TaskPosition(TaskState.SUCCEEDED, task.time(), Objects.requireNonNull(task.runId())), task, null));
+                        new TaskPosition(TaskState.SUCCEEDED, task.time(), Objects.requireNonNull(task.runId())),
+                        task,
+                        null));
     }
 
     /** Spares a search from parsing each line. */

@@ -61,7 +61,8 @@ final class TaskCounter {
         if (filter.part().isEmpty()) {
             return Flux.fromIterable(filter.states()).concatMap(this::inState);
         }
-        return each(tasks.withText()).concatWith(filter.has(TaskState.SUCCEEDED) ? inState(TaskState.SUCCEEDED) : Flux.empty());
+        return each(tasks.withText())
+                .concatWith(filter.has(TaskState.SUCCEEDED) ? inState(TaskState.SUCCEEDED) : Flux.empty());
     }
 
     private Flux<Counted> inState(TaskState state) {

@@ -20,7 +20,9 @@ record TaskLookup(ApplicationStore store) {
         String tasks = store.keyPrefix() + TaskNames.PREFIX;
         return firstMethodAfter(tasks, tasks)
                 .expand(method -> firstMethodAfter(
-                        tasks, KeyRange.of(store.keyPrefix() + TaskNames.prefixOf(method)).to()));
+                        tasks,
+                        KeyRange.of(store.keyPrefix() + TaskNames.prefixOf(method))
+                                .to()));
     }
 
     private Mono<String> firstMethodAfter(String tasks, String key) {
@@ -43,12 +45,10 @@ record TaskLookup(ApplicationStore store) {
         String text = filter.text().strip();
         String tag = SearchTags.of(TaskText.stored(text));
         List<String> tags = List.of(tag, SearchTags.ofMainWord(text));
-        Flux<String> ofTasks = methods()
-                .filter(filter::hasMethod)
-                .concatMapIterable(method -> Stream.concat(
-                                Stream.of(TaskNames.of(method, filter.text())),
-                                tags.stream().map(each -> TaskNames.withTag(method, each)))
-                        .toList());
+        Flux<String> ofTasks = methods().filter(filter::hasMethod).concatMapIterable(method -> Stream.concat(
+                        Stream.of(TaskNames.of(method, filter.text())),
+                        tags.stream().map(each -> TaskNames.withTag(method, each)))
+                .toList());
         Flux<String> waiting = ofTasks.concatWith(isName(text) ? Mono.just(text) : Mono.empty())
                 .map(name -> store.keyPrefix() + name);
         Flux<String> failed = Flux.fromIterable(tags)
@@ -65,7 +65,8 @@ record TaskLookup(ApplicationStore store) {
     }
 
     private static boolean isName(String text) {
-        return text.codePoints().noneMatch(point -> Character.isISOControl(point) || Character.getType(point) == Character.SURROGATE);
+        return text.codePoints()
+                .noneMatch(point -> Character.isISOControl(point) || Character.getType(point) == Character.SURROGATE);
     }
 
     private Flux<JobListing.Listed> withPrefix(String prefix, Runnable cut) {

@@ -21,7 +21,11 @@ record TaskPosition(TaskState state, Instant time, String tie) implements Compar
 
     static TaskPosition inQueue(TaskState state, JobListing.Step step) {
         return new TaskPosition(
-                state, step.job().at(), step.job().queue() + SEPARATOR + HexFormat.of().toHexDigits(step.next().skipped()));
+                state,
+                step.job().at(),
+                step.job().queue()
+                        + SEPARATOR
+                        + HexFormat.of().toHexDigits(step.next().skipped()));
     }
 
     /** Where a queue continues after this position. */
@@ -53,7 +57,9 @@ record TaskPosition(TaskState state, Instant time, String tie) implements Compar
     }
 
     String token() {
-        return Base64.getUrlEncoder().withoutPadding().encodeToString((state + " " + time + " " + tie).getBytes(StandardCharsets.UTF_8));
+        return Base64.getUrlEncoder()
+                .withoutPadding()
+                .encodeToString((state + " " + time + " " + tie).getBytes(StandardCharsets.UTF_8));
     }
 
     /** Null for the first page. */
@@ -65,7 +71,8 @@ record TaskPosition(TaskState state, Instant time, String tie) implements Compar
             String[] parts = new String(Base64.getUrlDecoder().decode(token), StandardCharsets.UTF_8).split(" ", 3);
             return new TaskPosition(TaskState.valueOf(parts[0]), Instant.parse(parts[1]), parts[2]);
         } catch (IllegalArgumentException | DateTimeParseException | ArrayIndexOutOfBoundsException e) {
-            throw new IllegalArgumentException("the page token is invalid (expected: the nextPageToken of the previous page)", e);
+            throw new IllegalArgumentException(
+                    "the page token is invalid (expected: the nextPageToken of the previous page)", e);
         }
     }
 }

@@ -55,9 +55,10 @@ final class TaskSearch {
 
     private Flux<FoundTask> withText(StoredTasks tasks, @Nullable TaskPosition after) {
         return FoundTask.first(tasks.withText(), after, limit + 1)
-                .concatWith(filter.has(TaskState.SUCCEEDED)
-                        ? Flux.defer(() -> tasks.inOrder(TaskState.SUCCEEDED, after, limit + 1))
-                        : Flux.empty());
+                .concatWith(
+                        filter.has(TaskState.SUCCEEDED)
+                                ? Flux.defer(() -> tasks.inOrder(TaskState.SUCCEEDED, after, limit + 1))
+                                : Flux.empty());
     }
 
     /** Returns false if the task belongs to the next page. */

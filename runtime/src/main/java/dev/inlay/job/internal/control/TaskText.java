@@ -17,7 +17,10 @@ import org.jspecify.annotations.Nullable;
  * @param arguments JSON
  */
 @JsonInclude(JsonInclude.Include.NON_NULL)
-public record TaskText(@Nullable String key, @Nullable String label, @Nullable String arguments) {
+public record TaskText(
+        @Nullable String key,
+        @Nullable String label,
+        @Nullable String arguments) {
 
     public static final String LABEL = "inlay.label";
     public static final String KEY = "inlay.key";
@@ -30,18 +33,23 @@ public record TaskText(@Nullable String key, @Nullable String label, @Nullable S
     private static final int MAX_KEPT_ARGUMENTS = 256;
 
     /** The type may be cut off, and so be no JSON. */
-    private static final Pattern ENTRY =
-            Pattern.compile("\"(" + Pattern.quote(LABEL) + "|" + Pattern.quote(KEY) + ")\":(\"(?:[^\"\\\\]++|\\\\.)*+\")");
+    private static final Pattern ENTRY = Pattern.compile(
+            "\"(" + Pattern.quote(LABEL) + "|" + Pattern.quote(KEY) + ")\":(\"(?:[^\"\\\\]++|\\\\.)*+\")");
 
     /** A key or a label as it is stored: one short line. */
     public static String stored(String text) {
         String line = text.replaceAll("[\\p{Cc}\\p{Cs}]+", " ").strip();
-        return line.codePointCount(0, line.length()) <= MAX_LENGTH ? line : line.substring(0, line.offsetByCodePoints(0, MAX_LENGTH));
+        return line.codePointCount(0, line.length()) <= MAX_LENGTH
+                ? line
+                : line.substring(0, line.offsetByCodePoints(0, MAX_LENGTH));
     }
 
     static TaskText of(String job, ListedData data, boolean withArguments) {
         byte[] body = withArguments ? JobMessages.body(data.data()) : new byte[0];
-        return of(job, data.type(), body.length > 0 && JsonText.isDocument(body) ? new String(body, StandardCharsets.UTF_8) : null);
+        return of(
+                job,
+                data.type(),
+                body.length > 0 && JsonText.isDocument(body) ? new String(body, StandardCharsets.UTF_8) : null);
     }
 
     /** What the history keeps of a task that has succeeded; null for nothing. */

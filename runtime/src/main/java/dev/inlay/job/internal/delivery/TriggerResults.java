@@ -80,7 +80,10 @@ final class TriggerResults {
         }
         write(
                 trigger,
-                step.isUsedUp() ? store.fail(trigger, next, now, new FailureReport(outcome.reason(), outcome.stackTrace()).text()) : store.finish(trigger, next),
+                step.isUsedUp()
+                        ? store.fail(
+                                trigger, next, now, new FailureReport(outcome.reason(), outcome.stackTrace()).text())
+                        : store.finish(trigger, next),
                 () -> {
                     if (next != null) {
                         alarm.wakeAt(next.at());

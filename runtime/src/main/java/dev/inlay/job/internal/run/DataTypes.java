@@ -46,12 +46,17 @@ public final class DataTypes {
      */
     public static String withEntry(String type, String name, String value) {
         String entry = SchedulerDocuments.encode(Map.of(name, value));
-        return type.isEmpty() ? WITH_CONTEXT + entry : WITH_CONTEXT + entry.substring(0, entry.length() - 1) + "," + type.substring(WITH_CONTEXT.length() + 1);
+        return type.isEmpty()
+                ? WITH_CONTEXT + entry
+                : WITH_CONTEXT + entry.substring(0, entry.length() - 1) + ","
+                        + type.substring(WITH_CONTEXT.length() + 1);
     }
 
     /** Null if the type has no such entry. It is parsed only if it may have one. */
     public static @Nullable String entryOf(String type, String name) {
-        return type.startsWith(WITH_CONTEXT) && type.contains(name) && entries(type).get(name) instanceof String value
+        return type.startsWith(WITH_CONTEXT)
+                        && type.contains(name)
+                        && entries(type).get(name) instanceof String value
                 ? value
                 : null;
     }

@@ -353,7 +353,9 @@ public final class JobRegistry {
     }
 
     public Mono<Void> close() {
-        return withReporter(runs -> Mono.fromRunnable(runs::close)).doFirst(nextOffer::dispose).doFirst(retention::close);
+        return withReporter(runs -> Mono.fromRunnable(runs::close))
+                .doFirst(nextOffer::dispose)
+                .doFirst(retention::close);
     }
 
     public void beginShutdown() {

@@ -39,7 +39,8 @@ public final class LabelReporter {
                                 .retryWhen(SchedulerRetries.whileUnavailable(RETRIES, time))
                                 .then())
                 .batchCount(BATCH)
-                .queueLimit(new QueueLimit(Integer.MAX_VALUE, Runtime.getRuntime().maxMemory() / 8))
+                .queueLimit(
+                        new QueueLimit(Integer.MAX_VALUE, Runtime.getRuntime().maxMemory() / 8))
                 .build();
     }
 

@@ -22,7 +22,6 @@ import java.util.Comparator;
 import java.util.Deque;
 import java.util.HashMap;
 import java.util.HashSet;
-import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
@@ -102,7 +101,8 @@ final class RunReporter {
     }
 
     /** Returns the run as it has ended; null if it has not begun, or has no result. */
-    @Nullable JobRun remove(ActiveRun run) {
+    @Nullable
+    JobRun remove(ActiveRun run) {
         JobRun last = run.snapshot(instance, RunLog.MAX_SIZE);
         JobRun result = last == null || last.state() == JobRun.State.RUNNING ? null : last;
         JobData data = run.job().data();
@@ -206,7 +206,13 @@ final class RunReporter {
                 texts.put(each.run().id(), text);
             }
         }
-        RunReport report = new RunReport(id, isKnown ? null : current, ended.stream().map(Ended::run).toList(), texts, registry.history(), isFirst);
+        RunReport report = new RunReport(
+                id,
+                isKnown ? null : current,
+                ended.stream().map(Ended::run).toList(),
+                texts,
+                registry.history(),
+                isFirst);
         reported = current;
         reportedAt = isKnown ? reportedAt : now;
         isFirst = false;

@@ -44,7 +44,8 @@ record SqlDocuments(JobScope scope, JobDialect dialect, JobWriter writes, JobRea
     public Mono<Boolean> write(String key, @Nullable String expected, String content, Instant expiry) {
         byte[] data = content.getBytes(StandardCharsets.UTF_8);
         Update update = expected == null || expected.isEmpty()
-                ? new Update(expected == null ? dialect.upsert() : dialect.insertIfAbsent(), () -> row(key, data, expiry))
+                ? new Update(
+                        expected == null ? dialect.upsert() : dialect.insertIfAbsent(), () -> row(key, data, expiry))
                 : new Update(
                         "update " + scope.jobs() + " set data = ?, due_at = ? where job_key = ? and data = ?",
                         () -> new Object[] {
@@ -66,7 +67,8 @@ record SqlDocuments(JobScope scope, JobDialect dialect, JobWriter writes, JobRea
                 .sorted(Comparator.comparing(Document::key))
                 .forEach(each -> rows.add(row(each.key(), each.content().getBytes(StandardCharsets.UTF_8), expiry)));
         Work<Long> write = session -> (long) session.batch(dialect.upsert(), rows).length;
-        return (scope.isShared() ? reads.updateAlone(session -> session.transaction(write)) : writes.transaction(write)).then();
+        return (scope.isShared() ? reads.updateAlone(session -> session.transaction(write)) : writes.transaction(write))
+                .then();
     }
 
     @Override

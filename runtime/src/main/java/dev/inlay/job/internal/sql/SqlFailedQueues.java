@@ -9,7 +9,8 @@ import java.util.List;
 import reactor.core.publisher.Mono;
 
 /** Each change names one row by its key. The writer sends those of a page together. */
-record SqlFailedQueues(JobScope scope, JobDialect dialect, JobWriter writes, SqlJobListing listing) implements FailedQueues {
+record SqlFailedQueues(JobScope scope, JobDialect dialect, JobWriter writes, SqlJobListing listing)
+        implements FailedQueues {
 
     /** All applications share that queue. No index serves the condition on the key, so the planner does not read all keys of one. */
     @Override
@@ -48,7 +49,8 @@ record SqlFailedQueues(JobScope scope, JobDialect dialect, JobWriter writes, Sql
     @Override
     public Mono<Long> bytes(String queue) {
         String sql = "select coalesce(sum(" + JobRows.BYTES + "), 0) from " + dialect.byQueue() + " where queue = ?";
-        return listing.reads().read(session -> session.queryFirst(sql, row -> row.require(0, Long.class), scope.stored(queue)));
+        return listing.reads()
+                .read(session -> session.queryFirst(sql, row -> row.require(0, Long.class), scope.stored(queue)));
     }
 
     @Override

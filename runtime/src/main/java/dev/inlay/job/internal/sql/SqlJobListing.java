@@ -26,12 +26,16 @@ record SqlJobListing(JobRows rows, JobReader reads, StagedTasks staged) implemen
 
     @Override
     public Mono<List<String>> queues(String prefix) {
-        return reads.read(session -> rows
-                .dialect()
-                .queues(session, stored(prefix), stored(KeyRange.of(prefix).to()))
-                .stream()
-                .map(queue -> queue.substring(rows.scope().keyPrefix().length()))
-                .toList());
+        return reads.read(
+                session -> rows
+                        .dialect()
+                        .queues(
+                                session,
+                                stored(prefix),
+                                stored(KeyRange.of(prefix).to()))
+                        .stream()
+                        .map(queue -> queue.substring(rows.scope().keyPrefix().length()))
+                        .toList());
     }
 
     @Override
@@ -50,7 +54,8 @@ record SqlJobListing(JobRows rows, JobReader reads, StagedTasks staged) implemen
     @Override
     public Mono<List<Listed>> inQueues(String prefix, int limit, boolean withData) {
         return query(
-                select(withData) + rows.dialect().byQueue() + " where queue >= ? and queue < ? order by queue, due_at limit ?",
+                select(withData) + rows.dialect().byQueue()
+                        + " where queue >= ? and queue < ? order by queue, due_at limit ?",
                 stored(prefix),
                 stored(KeyRange.of(prefix).to()),
                 limit);
@@ -84,8 +89,8 @@ record SqlJobListing(JobRows rows, JobReader reads, StagedTasks staged) implemen
 
     @Override
     public Mono<Long> count(String queue, int limit) {
-        String sql = "select count(*) from (select due_at from " + rows.dialect().byQueue()
-                + " where queue = ? order by due_at limit ?) counted";
+        String sql = "select count(*) from (select due_at from "
+                + rows.dialect().byQueue() + " where queue = ? order by due_at limit ?) counted";
         return reads.read(session -> session.queryFirst(sql, row -> row.require(0, Long.class), stored(queue), limit));
     }
 }

@@ -3,14 +3,11 @@ package dev.inlay.job.internal.sql;
 import com.google.protobuf.Any;
 import dev.inlay.internal.concurrent.Backlog;
 import dev.inlay.internal.schedule.NextAttempt;
-import dev.inlay.internal.schedule.Retention;
 import dev.inlay.internal.sql.Database;
 import dev.inlay.internal.sql.Work;
 import dev.inlay.job.internal.TaskTable;
 import dev.inlay.job.internal.sql.ReplicaTable.Snapshot;
 import dev.inlay.job.internal.store.DocumentStore;
-import dev.inlay.job.internal.store.FailedJobs;
-import dev.inlay.job.internal.store.FailedTriggerStore;
 import dev.inlay.job.internal.store.JobListing;
 import dev.inlay.job.internal.store.JobStore;
 import dev.inlay.job.internal.store.QueueNames;
@@ -353,6 +350,11 @@ public class SqlJobStore implements JobStore {
 
     /** Rejects further reads and writes, and completes after those that are waiting. */
     public Mono<Void> drain() {
-        return Mono.when(writes.close(), newJobs.close(), reads.close(), loads.close(), listing.reads().close());
+        return Mono.when(
+                writes.close(),
+                newJobs.close(),
+                reads.close(),
+                loads.close(),
+                listing.reads().close());
     }
 }

@@ -1,8 +1,5 @@
 package dev.inlay.job.internal.store;
 
-import com.google.protobuf.Any;
-import com.google.protobuf.CodedInputStream;
-import com.google.protobuf.WireFormat;
 import dev.inlay.job.JobMethodStatus;
 import dev.inlay.job.internal.trigger.JobKeys;
 import dev.inlay.job.internal.trigger.TaskNames;
@@ -10,14 +7,11 @@ import dev.inlay.job.internal.trigger.Trigger;
 import dev.inlay.job.remote.internal.ExtraFields;
 import dev.inlay.protocol.internal.scheduler.NamedJob;
 import dev.inlay.scheduler.FailedTrigger;
-import dev.inlay.scheduler.JobData;
 import dev.inlay.scheduler.JobKey;
 import dev.inlay.scheduler.JobTarget;
-import java.io.IOException;
 import java.time.Instant;
 import java.util.HexFormat;
 import java.util.Objects;
-import org.jspecify.annotations.Nullable;
 
 /**
  * How each store keeps a trigger whose attempts are used up: as a job that is triggered once, in the queue of the failed triggers of its method,

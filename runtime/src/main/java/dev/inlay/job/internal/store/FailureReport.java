@@ -10,7 +10,9 @@ public record FailureReport(String reason, String stackTrace) {
 
     public static FailureReport parse(String text) {
         int end = text.indexOf('\n');
-        return end < 0 ? new FailureReport(text, "") : new FailureReport(text.substring(0, end), text.substring(end + 1));
+        return end < 0
+                ? new FailureReport(text, "")
+                : new FailureReport(text.substring(0, end), text.substring(end + 1));
     }
 
     public String text() {

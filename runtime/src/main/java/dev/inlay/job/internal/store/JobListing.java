@@ -78,8 +78,8 @@ public interface JobListing {
             return page.size() < firstPage
                     ? Flux.fromIterable(steps)
                     : Flux.fromIterable(steps)
-                            .concatWith(Flux.defer(() ->
-                                    walk(queue, steps.get(firstPage - 1).next(), PAGE, withData)));
+                            .concatWith(Flux.defer(
+                                    () -> walk(queue, steps.get(firstPage - 1).next(), PAGE, withData)));
         });
     }
 

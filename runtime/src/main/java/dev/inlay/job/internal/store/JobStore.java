@@ -2,7 +2,6 @@ package dev.inlay.job.internal.store;
 
 import com.google.protobuf.Any;
 import dev.inlay.internal.schedule.NextAttempt;
-import dev.inlay.internal.schedule.Retention;
 import dev.inlay.job.internal.TaskTable;
 import dev.inlay.job.internal.trigger.Trigger;
 import dev.inlay.protocol.internal.scheduler.NamedJob;

@@ -40,13 +40,16 @@ public record ListedData(String type, int bytes, JobData data) {
             if (WireFormat.getTagFieldNumber(tag) == Any.TYPE_URL_FIELD_NUMBER) {
                 int size = in.readRawVarint32();
                 int offset = in.getTotalBytesRead();
-                type = new String(start, offset, Math.max(0, Math.min(size, start.length - offset)), StandardCharsets.UTF_8);
+                type = new String(
+                        start, offset, Math.max(0, Math.min(size, start.length - offset)), StandardCharsets.UTF_8);
                 in.skipRawBytes(size);
                 tag = in.readTag();
             }
             int size = WireFormat.getTagFieldNumber(tag) == Any.VALUE_FIELD_NUMBER ? in.readRawVarint32() : 0;
             return new ListedData(
-                    type, size, size > FailedTrigger.MAX_LISTED_DATA ? JobData.NONE : new JobData(type, in.readRawBytes(size)));
+                    type,
+                    size,
+                    size > FailedTrigger.MAX_LISTED_DATA ? JobData.NONE : new JobData(type, in.readRawBytes(size)));
         } catch (IOException longType) {
             return new ListedData(type, length, JobData.NONE);
         }

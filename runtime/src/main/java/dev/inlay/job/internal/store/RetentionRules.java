@@ -40,7 +40,8 @@ public record RetentionRules(Rule standard, Map<String, Rule> methods) {
             if (text.strip().equalsIgnoreCase("forever")) {
                 return FOREVER;
             }
-            String problem = setting + " is '" + text + "' (expected: forever, or a duration with its unit of at most 100 years, as 30d)";
+            String problem = setting + " is '" + text
+                    + "' (expected: forever, or a duration with its unit of at most 100 years, as 30d)";
             Duration maxAge;
             try {
                 maxAge = AnnotationReader.positive(setting, text.strip());
@@ -69,7 +70,10 @@ public record RetentionRules(Rule standard, Map<String, Rule> methods) {
 
     /** @param prefix see {@link JobKeys#failedOf} */
     public static Mono<RetentionRules> read(DocumentStore documents, String prefix) {
-        return documents.get(key(prefix)).map(content -> decode(prefix, content)).defaultIfEmpty(DEFAULT);
+        return documents
+                .get(key(prefix))
+                .map(content -> decode(prefix, content))
+                .defaultIfEmpty(DEFAULT);
     }
 
     private static RetentionRules decode(String prefix, String content) {

@@ -63,7 +63,9 @@ public final class TaskNames {
     public static String tagOf(String job) {
         String id = idOf(job);
         int end = LABEL.length() + SearchTags.LENGTH;
-        if (id.startsWith(LABEL) && id.length() > end && id.substring(LABEL.length(), end).matches("[0-9a-f]+")) {
+        if (id.startsWith(LABEL)
+                && id.length() > end
+                && id.substring(LABEL.length(), end).matches("[0-9a-f]+")) {
             return id.substring(LABEL.length(), end);
         }
         return SearchTags.of(Objects.requireNonNullElse(keyOf(job), id));

@@ -105,7 +105,7 @@ public final class ExtraFields {
                     Outcome.Kind.FAILED,
                     reasonOf(result),
                     new Outcome.RetryDecision(delay.get(0) < 0 ? null : Duration.ofMillis(delay.get(0))),
- textOf(result, STACK_TRACE));
+                    textOf(result, STACK_TRACE));
         }
         if (result.getUnknownFields().hasField(DECLINED)) {
             return Outcome.declined(reasonOf(result));
@@ -136,7 +136,9 @@ public final class ExtraFields {
     }
 
     private static Field text(String text) {
-        return Field.newBuilder().addLengthDelimited(ByteString.copyFromUtf8(text)).build();
+        return Field.newBuilder()
+                .addLengthDelimited(ByteString.copyFromUtf8(text))
+                .build();
     }
 
     /** Empty if the message has none. */

@@ -24,6 +24,7 @@ class RetentionRulesTests {
                 {"standard":{"maxAge":null,"hasSizeLimit":false},"methods":{"Mails.send":{"maxAge":"PT168H","hasSizeLimit":true}}}""";
 
         assertThat(SchedulerDocuments.decode("rules", stored, RetentionRules.class))
-                .isEqualTo(new RetentionRules(RetentionRules.Rule.FOREVER, Map.of("Mails.send", RetentionRules.Rule.DEFAULT)));
+                .isEqualTo(new RetentionRules(
+                        RetentionRules.Rule.FOREVER, Map.of("Mails.send", RetentionRules.Rule.DEFAULT)));
     }
 }

@@ -76,7 +76,8 @@ public abstract class FailedTriggerRules extends JobStoreRules {
 
     @Test
     void theFailuresOfAMethodEvictOnlyItsOwnAndNoneIfItHasARetention() {
-        RetentionRules rules = new RetentionRules(RetentionRules.Rule.DEFAULT, Map.of("kept", RetentionRules.Rule.FOREVER));
+        RetentionRules rules =
+                new RetentionRules(RetentionRules.Rule.DEFAULT, Map.of("kept", RetentionRules.Rule.FOREVER));
         get(store.failedTriggers().retain(SHOP, rules).thenReturn(true));
         Stream.of("payout:1", "kept:1", "kept:2", "mail:1", "mail:2", "mail:3")
                 .forEach(task -> fail("shop", TaskNames.PREFIX + task, 10));

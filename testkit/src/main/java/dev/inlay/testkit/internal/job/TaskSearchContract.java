@@ -116,7 +116,10 @@ public abstract class TaskSearchContract extends SchedulerContract {
 
     private void enqueueMany(String method, int count, TaskOptions options) {
         client.enqueueAll(
-                Call.class, IntStream.range(0, count).boxed().toList(), (call, i) -> call.of(method, "filler"), i -> options);
+                Call.class,
+                IntStream.range(0, count).boxed().toList(),
+                (call, i) -> call.of(method, "filler"),
+                i -> options);
     }
 
     private void awaitCount(TaskState state, long count) {
@@ -167,7 +170,8 @@ public abstract class TaskSearchContract extends SchedulerContract {
         assertThat(all(TaskQuery.matching("s3cret").withLimit(1))).isEqualTo(found);
         assertThat(all(TaskQuery.all().withLimit(2))).hasSize(7).containsSubsequence(found);
         assertThat(client.count(TaskQuery.all()))
-                .isEqualTo(new TaskCount(7, Map.of("works", 1L, "waits", 2L, "repeats", 1L, "fails", 1L, "pays", 2L), true));
+                .isEqualTo(new TaskCount(
+                        7, Map.of("works", 1L, "waits", 2L, "repeats", 1L, "fails", 1L, "pays", 2L), true));
         assertThat(client.count(TaskQuery.matching("0815")).total()).isEqualTo(6);
         assertThat(find("waits")).extracting(TaskInfo::state).containsExactly(RUNNING, DUE);
 
@@ -205,7 +209,9 @@ public abstract class TaskSearchContract extends SchedulerContract {
             assertThat(find(text)).as(text).extracting(TaskInfo::state).containsExactly(FAILED, SCHEDULED);
         }
         assertThat(client.search(TaskQuery.matching("Parcel"))).isEqualTo(new TaskPage(List.of(), null, false));
-        assertThat(client.search(TaskQuery.inState(SCHEDULED).withMethod("pays")).tasks()).hasSize(1);
+        assertThat(client.search(TaskQuery.inState(SCHEDULED).withMethod("pays"))
+                        .tasks())
+                .hasSize(1);
     }
 
     @Test
@@ -260,6 +266,7 @@ public abstract class TaskSearchContract extends SchedulerContract {
         searched = other;
         add(other, "works", 1, Mono.empty());
         run();
-        return Objects.requireNonNull(other.client(JobInspection.class).countFailed().block(LIMIT));
+        return Objects.requireNonNull(
+                other.client(JobInspection.class).countFailed().block(LIMIT));
     }
 }

@@ -241,7 +241,11 @@ class TaskTests {
         Gauge backlog =
                 meters.get("inlay.jobs.backlog").tag("method", "elsewhere").gauge();
         await().untilAsserted(() -> assertThat(backlog.value()).isEqualTo(1));
-        assertThat(meters.get("inlay.jobs.failed").tag("method", "elsewhere").gauge().value()).isZero();
+        assertThat(meters.get("inlay.jobs.failed")
+                        .tag("method", "elsewhere")
+                        .gauge()
+                        .value())
+                .isZero();
     }
 
     @Test

@@ -62,7 +62,7 @@ record DefaultJobClient(RawJobClient jobs, JobScheduler scheduler, JobRegistry h
 
     @Override
     public <T> Mono<String> enqueue(Class<T> type, TaskCall<T> call, TaskOptions options) {
-        return Mono.deferContextual(caller -> {
+        return handlers.recording(type, caller -> {
             dev.inlay.scheduler.Job task = task(type, call, options, dataType(caller));
             return store(task).thenReturn(task.key().name());
         });
@@ -71,7 +71,7 @@ record DefaultJobClient(RawJobClient jobs, JobScheduler scheduler, JobRegistry h
     @Override
     public <T, E> Mono<Void> enqueueAll(
             Class<T> type, Iterable<E> items, TaskCall.ForEach<T, E> call, Function<E, TaskOptions> options) {
-        return Mono.deferContextual(caller -> storeAll(tasks(type, items, call, options, caller)));
+        return handlers.recording(type, caller -> storeAll(tasks(type, items, call, options, caller)));
     }
 
     Mono<Void> storeAll(TaskChunks tasks) {

@@ -90,7 +90,7 @@ record TransactionalJobClient(
 
     @Override
     public <T> Mono<String> enqueue(Class<T> type, TaskCall<T> call, TaskOptions options) {
-        return Mono.deferContextual(caller -> {
+        return immediate.handlers().recording(type, caller -> {
             Job task = immediate.task(type, call, options, immediate.dataType(caller));
             return inTransaction(sink -> add(sink, List.of(task)), () -> immediate.store(task))
                     .thenReturn(task.key().name());
@@ -100,7 +100,7 @@ record TransactionalJobClient(
     @Override
     public <T, E> Mono<Void> enqueueAll(
             Class<T> type, Iterable<E> items, TaskCall.ForEach<T, E> call, Function<E, TaskOptions> options) {
-        return Mono.deferContextual(caller -> {
+        return immediate.handlers().recording(type, caller -> {
             TaskChunks tasks = immediate.tasks(type, items, call, options, caller);
             return inTransaction(
                     sink -> (sink.staysOnThread() ? tasks.readOnDemand() : tasks.readAtOnce())

@@ -113,6 +113,11 @@ public final class Contracts {
         return reader;
     }
 
+    /** The stamp for work that this instance stores, but does not handle. May load classes. */
+    public String stampOf(Declaration declaration) {
+        return Stamp.of(declaration.describe(shapes()));
+    }
+
     /** The entries of this instance, in the order of their keys. May load classes. */
     public List<ContractEntry> entries() {
         Map<String, ContractEntry> byKey = new LinkedHashMap<>();
@@ -194,7 +199,8 @@ public final class Contracts {
     }
 
     /** Null if work with this stamp can be read now. */
-    @Nullable Mono<Void> loading(@Nullable String stamp) {
+    @Nullable
+    Mono<Void> loading(@Nullable String stamp) {
         if (stamp != null) {
             lookUp(List.of(Stamp.fingerprintOf(stamp)));
         }

@@ -7,7 +7,6 @@ import dev.inlay.internal.contract.Declaration;
 import dev.inlay.internal.contract.WorkKind;
 import dev.inlay.job.internal.run.JobDefinition;
 import java.lang.reflect.Type;
-import java.util.List;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -20,7 +19,8 @@ import org.jspecify.annotations.Nullable;
 record JobContracts(Contracts contracts, JsonCodec json, Supplier<JsonCodec> checkedJson) {
 
     /** Returns null for a method that gets no data. */
-    @Nullable ContractReader declare(AnnotatedJob method, JobDefinition definition) {
+    @Nullable
+    ContractReader declare(AnnotatedJob method, JobDefinition definition) {
         if (method.isHandler()) {
             Type data = JobMethod.of(method.method()).dataType();
             Declaration job = of(WorkKind.JOB, definition);
@@ -29,9 +29,12 @@ record JobContracts(Contracts contracts, JsonCodec json, Supplier<JsonCodec> che
             contracts.declare(of(WorkKind.SCHEDULE, definition), json);
             return null;
         }
-        List<Type> types = TaskArguments.of(method, checkedJson.get()).types();
         return contracts.declare(
-                of(WorkKind.TASK, definition).withParameters(method.method().method(), types), checkedJson.get());
+                ofTask(method, definition, TaskArguments.of(method, checkedJson.get())), checkedJson.get());
+    }
+
+    static Declaration ofTask(AnnotatedJob method, JobDefinition definition, TaskArguments arguments) {
+        return of(WorkKind.TASK, definition).withParameters(method.method().method(), arguments.types());
     }
 
     private static Declaration of(WorkKind kind, JobDefinition definition) {

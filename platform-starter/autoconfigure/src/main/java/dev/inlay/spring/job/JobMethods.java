@@ -22,6 +22,7 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.beans.factory.BeanFactory;
 import org.springframework.beans.factory.BeanFactoryAware;
 import org.springframework.beans.factory.ListableBeanFactory;
+import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 import org.springframework.util.StringValueResolver;
 
 /** Registers the methods with {@link Job @Job} and {@link Durable @Durable}, and collects the schedules that they declare. */
@@ -76,6 +77,20 @@ public final class JobMethods implements MethodKind<Job>, BeanFactoryAware {
                 unregistered.add(new AnnotatedJob(method, durable));
             }
 
+            /** An application without any job method may still enqueue tasks for others. */
+            @Override
+            public void checkSettings() {
+                InlayRuntime runtime = unregistered.isEmpty()
+                        ? factory().getBeanProvider(InlayRuntime.class).getIfAvailable()
+                        : null;
+                if (runtime != null) {
+                    configure(runtime);
+                    TargetChoice none = new TargetChoice(new InjectedBean(factory()), false);
+                    runtime.client(JobRegistry.class)
+                            .setRecorder(new ProxyRecorder(List.of(), none, absentBeans(runtime)));
+                }
+            }
+
             @Override
             public void register(InlayRuntime runtime) {
                 JobMethods.this.register(runtime);
@@ -87,15 +102,23 @@ public final class JobMethods implements MethodKind<Job>, BeanFactoryAware {
     public void register(InlayRuntime runtime) {
         if (!unregistered.isEmpty()) {
             configure(runtime);
-            declared = new JobRegistration(Objects.requireNonNull(beans), expressions, runtime)
-                    .register(unregistered, texts);
+            declared = new JobRegistration(factory(), expressions, runtime)
+                    .register(unregistered, texts, absentBeans(runtime));
             unregistered.clear();
         }
     }
 
+    private AbsentBeans absentBeans(InlayRuntime runtime) {
+        return new AbsentBeans(factory(), texts, expressions, runtime);
+    }
+
+    private ConfigurableListableBeanFactory factory() {
+        return (ConfigurableListableBeanFactory) Objects.requireNonNull(beans);
+    }
+
     /** Applies the settings that also concern the jobs without a method. */
     public void configure(InlayRuntime runtime) {
-        BeanFactory factory = Objects.requireNonNull(beans);
+        BeanFactory factory = factory();
         JobRegistry registry = runtime.client(JobRegistry.class);
         JobProperties settings = factory.getBean(InlayProperties.class).jobs();
         JobProperties.History history = settings.history();

@@ -91,7 +91,7 @@ final class JobRegistration {
      * @param texts replaces placeholders in names
      * @return the schedules that the methods declare
      */
-    Map<String, JobOptions> register(List<AnnotatedJob> methods, StringValueResolver texts) {
+    Map<String, JobOptions> register(List<AnnotatedJob> methods, StringValueResolver texts, AbsentBeans absent) {
         InjectedBean injected = new InjectedBean((ConfigurableListableBeanFactory) beans);
         MethodNames names = new MethodNames(methods, texts, injected, isStrict);
         Set<String> configurable = new TreeSet<>();
@@ -110,13 +110,11 @@ final class JobRegistration {
                 throw method.invalid("cannot be scheduled: " + ErrorMessages.of(e));
             }
         }
-        if (!targets.isEmpty()) {
-            ProxyRecorder recorder = new ProxyRecorder(targets, new TargetChoice(injected, isStrict));
-            targets.stream()
-                    .filter(target -> target.definition().jobs().isEmpty())
-                    .forEach(target -> recorder.prepare(target.job().beanClass()));
-            registry.setRecorder(recorder);
-        }
+        ProxyRecorder recorder = new ProxyRecorder(targets, new TargetChoice(injected, isStrict), absent);
+        targets.stream()
+                .filter(target -> target.definition().jobs().isEmpty())
+                .forEach(target -> recorder.prepare(target.job().beanClass()));
+        registry.setRecorder(recorder);
         beans.getBeanProvider(MeterRegistry.class)
                 .ifUnique(meters -> JobMeters.bind(registry, new MethodStatuses(client, inspection, time), meters));
         selection.warnOfUnused(configurable);
@@ -203,19 +201,27 @@ final class JobRegistration {
         schedules.put(name, policy.attempts() == 0 ? options : options.withFailurePolicy(policy.fallback()));
     }
 
-    private JobDefinition ofDurable(MethodName names, AnnotatedJob method) {
-        String name = names.current();
+    static void checkDurableName(String name, AnnotatedJob method) {
         MethodNames.check(name);
         if (name.length() > MAX_DURABLE_NAME || name.endsWith("*")) {
             throw method.invalid("has the name '" + name + "' (expected: at most " + MAX_DURABLE_NAME
                     + " characters, and no * at the end)");
         }
+    }
+
+    static JobPolicy policyOfDurable(AnnotatedJob method, StringValueResolver expressions) {
+        int attempts = method.scheduled().isEmpty() ? JobPolicy.DEFAULT_ATTEMPTS : 1;
+        return DeclaredPolicy.of(method.annotation(), attempts, expressions);
+    }
+
+    private JobDefinition ofDurable(MethodName names, AnnotatedJob method) {
+        String name = names.current();
+        checkDurableName(name, method);
         boolean isScheduled = !method.scheduled().isEmpty();
         if (!isScheduled && (method.method().method().getModifiers() & (Modifier.PRIVATE | Modifier.STATIC)) != 0) {
             throw method.invalid("is private or static, so it cannot be enqueued (cure: remove that modifier)");
         }
-        JobPolicy policy =
-                DeclaredPolicy.of(method.annotation(), isScheduled ? 1 : JobPolicy.DEFAULT_ATTEMPTS, expressions);
+        JobPolicy policy = policyOfDurable(method, expressions);
         TaskArguments arguments = TaskArguments.of(method, checkedJson.get());
         ScheduledMethod scheduled = isScheduled
                 ? ScheduledMethod.of(name, method, beans, expressions, client, time, isSelected(names))

@@ -8,10 +8,13 @@ import dev.inlay.spring.internal.workflow.ClassProxies;
 import java.lang.reflect.Method;
 import java.lang.reflect.Modifier;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.LoggerFactory;
 import org.springframework.aop.framework.AopConfigException;
@@ -26,14 +29,18 @@ final class ProxyRecorder implements TaskRecorder {
     /** What the function on this thread has called. */
     private static final ThreadLocal<@Nullable List<Recorded>> CALLS = new ThreadLocal<>();
 
-    private final List<Target> targets;
+    private final Map<AnnotatedJob, Target> targets = new LinkedHashMap<>();
     private final TargetChoice choice;
+    private final AbsentBeans absent;
     private final Map<Class<?>, Object> proxies = new ConcurrentHashMap<>();
     private final Set<List<Class<?>>> checked = ConcurrentHashMap.newKeySet();
 
-    ProxyRecorder(List<Target> targets, TargetChoice choice) {
+    ProxyRecorder(List<Target> targets, TargetChoice choice, AbsentBeans absent) {
         this.choice = choice;
-        this.targets = List.copyOf(targets);
+        this.absent = absent;
+        for (Target target : targets) {
+            this.targets.put(target.job(), target);
+        }
     }
 
     @Override
@@ -43,6 +50,16 @@ final class ProxyRecorder implements TaskRecorder {
             TaskCallCheck.check(type, function);
             checked.add(pair);
         }
+    }
+
+    @Override
+    public boolean needsSearch(Class<?> type) {
+        return !proxies.containsKey(type) && methodsOf(type).isEmpty();
+    }
+
+    @Override
+    public void search(Class<?> type) {
+        proxies.computeIfAbsent(type, this::createProxy);
     }
 
     /** Creates the proxy, which loads classes, before an event loop would. */
@@ -81,14 +98,17 @@ final class ProxyRecorder implements TaskRecorder {
         return calls.get(0);
     }
 
-    private Object createProxy(Class<?> type) {
-        List<Target> candidates = targets.stream()
-                .filter(target -> type.isAssignableFrom(target.job().beanClass()))
+    private List<AnnotatedJob> methodsOf(Class<?> type) {
+        return targets.keySet().stream()
+                .filter(method -> type.isAssignableFrom(method.beanClass()))
                 .toList();
-        if (candidates.isEmpty()) {
-            throw new IllegalArgumentException("no bean of the type " + type.getSimpleName()
-                    + " has a method with @Durable (cure: annotate the method that the task calls)");
-        }
+    }
+
+    private Object createProxy(Class<?> type) {
+        List<AnnotatedJob> candidates = methodsOf(type);
+        Function<Method, Target> select = candidates.isEmpty()
+                ? absent.targetsOf(type)
+                : called -> Objects.requireNonNull(targets.get(choice.select(type, called, candidates)));
         if (Modifier.isFinal(type.getModifiers()) || type.isSealed()) {
             throw new IllegalArgumentException(
                     type.getSimpleName()
@@ -101,7 +121,7 @@ final class ProxyRecorder implements TaskRecorder {
                 throw new IllegalStateException(
                         "the proxy of a task was called outside of the function that has got it");
             }
-            Target target = found.computeIfAbsent(method, called -> choice.select(type, called, candidates));
+            Target target = found.computeIfAbsent(method, select);
             calls.add(new Recorded(target.definition(), target.arguments().write(arguments)));
             return method.getReturnType() == Mono.class ? Mono.empty() : TaskArguments.zeroOf(method.getReturnType());
         });

@@ -1,7 +1,6 @@
 package dev.inlay.spring.job;
 
 import dev.inlay.internal.kotlin.KotlinMethods;
-import dev.inlay.spring.job.ProxyRecorder.Target;
 import java.lang.reflect.Method;
 import java.util.List;
 import org.slf4j.Logger;
@@ -17,11 +16,10 @@ record TargetChoice(InjectedBean injected, boolean isStrict) {
      * @param candidates the durable methods of the beans of this type
      * @throws IllegalArgumentException if there is no such bean, or if it lacks the annotation
      */
-    Target select(Class<?> type, Method called, List<Target> candidates) {
-        List<Target> matches = candidates.stream()
-                .filter(target -> AopUtils.getMostSpecificMethod(
-                                called, target.job().beanClass())
-                        .equals(target.job().method().method()))
+    AnnotatedJob select(Class<?> type, Method called, List<AnnotatedJob> candidates) {
+        List<AnnotatedJob> matches = candidates.stream()
+                .filter(target -> AopUtils.getMostSpecificMethod(called, target.beanClass())
+                        .equals(target.method().method()))
                 .toList();
         String name = type.getSimpleName() + "." + KotlinMethods.name(called);
         if (matches.isEmpty()) {
@@ -29,15 +27,14 @@ record TargetChoice(InjectedBean injected, boolean isStrict) {
                     "the method " + name + " cannot be enqueued (cure: annotate it with @Durable)");
         }
         // Otherwise a bean could not be named as soon as a subclass is a bean, too.
-        List<Target> exact = matches.stream()
-                .filter(target -> target.job().beanClass() == type)
-                .toList();
+        List<AnnotatedJob> exact =
+                matches.stream().filter(target -> target.beanClass() == type).toList();
         if (exact.size() == 1) {
             return exact.get(0);
         }
         String bean = exact.isEmpty() ? injected.of(type) : injected.among(beansOf(exact));
-        for (Target target : matches) {
-            if (target.job().method().beanName().equals(bean)) {
+        for (AnnotatedJob target : matches) {
+            if (target.method().beanName().equals(bean)) {
                 return target;
             }
         }
@@ -50,7 +47,7 @@ record TargetChoice(InjectedBean injected, boolean isStrict) {
         return matches.get(0);
     }
 
-    private Target passingOver(String bean, String name, List<Target> matches) {
+    private AnnotatedJob passingOver(String bean, String name, List<AnnotatedJob> matches) {
         String problem = "Spring injects the bean '" + bean + "', whose method " + name + " lacks @Durable";
         String cure =
                 " (cure: annotate that method or the method of the interface, or name the class of the bean that is meant)";
@@ -65,7 +62,7 @@ record TargetChoice(InjectedBean injected, boolean isStrict) {
         return matches.get(0);
     }
 
-    private static List<String> beansOf(List<Target> targets) {
-        return targets.stream().map(target -> target.job().method().beanName()).toList();
+    private static List<String> beansOf(List<AnnotatedJob> targets) {
+        return targets.stream().map(target -> target.method().beanName()).toList();
     }
 }

@@ -28,6 +28,7 @@ import reactor.core.scheduler.Scheduler;
 public final class BeanMethod {
 
     private final Method method;
+    private final Method called;
     private final String beanName;
     private final Class<?> beanClass;
     private final Class<? extends Annotation> annotation;
@@ -35,15 +36,20 @@ public final class BeanMethod {
     private final Scheduler threads;
     private @Nullable BeanInvoker invoker;
 
-    /** @param threads for methods that may block */
+    /**
+     * @param called the same method, or the one that takes its place in a mock
+     * @param threads for methods that may block
+     */
     BeanMethod(
             Method method,
+            Method called,
             String beanName,
             Class<?> beanClass,
             Class<? extends Annotation> annotation,
             ConfigurableListableBeanFactory beans,
             Scheduler threads) {
         this.method = method;
+        this.called = called;
         this.beanName = beanName;
         this.beanClass = beanClass;
         this.annotation = annotation;
@@ -94,7 +100,7 @@ public final class BeanMethod {
             Object existing = beans.containsSingleton(beanName) ? beans.getSingleton(beanName) : null;
             Class<?> exposed = Objects.requireNonNullElse(beans.getType(beanName, false), beanClass);
             methods.check(exposed, method, kind(), problem -> new InvalidMethodException(this, annotation, problem));
-            invoker = new BeanInvoker(methods.create(beanClass, method, existing, kind()), method, this::bean, threads);
+            invoker = new BeanInvoker(methods.create(beanClass, method, existing, kind()), called, this::bean, threads);
         }
         return type.cast(invoker);
     }

@@ -14,9 +14,11 @@ import java.lang.annotation.Annotation;
 import java.lang.reflect.Method;
 import java.util.ArrayList;
 import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -74,22 +76,36 @@ public final class BeanMethodRegistrar
     @Override
     public void afterSingletonsInstantiated() {
         MethodAnnotations annotations = new MethodAnnotations();
+        Map<String, Class<?>> mocks = new LinkedHashMap<>();
         for (String bean : beans.getBeanNamesForType(Object.class, true, false)) {
             Class<?> type =
                     ScopedProxyUtils.isScopedTarget(bean) ? null : AutoProxyUtils.determineTargetClass(beans, bean);
             if (type != null) {
                 searched.add(ClassUtils.getUserClass(type));
                 for (MethodKind<?> kind : kinds) {
-                    if (annotations.mayHave(type, kind.annotation())) {
-                        addMethods(bean, type, kind);
+                    if (kind.annotation() == Durable.class && type.getName().contains(MockedBean.MARK)) {
+                        mocks.put(bean, type);
+                    } else if (annotations.mayHave(type, kind.annotation())) {
+                        addMethods(bean, type, kind, method -> method);
                     }
                 }
             }
+        }
+        if (!mocks.isEmpty()) {
+            addTasksOfMocks(mocks);
         }
         kinds.forEach(MethodKind::checkSettings);
         found.forEach(kind -> kind.register(runtime.getObject()));
         beans.getBeanProvider(CreatedBeanTypes.class, false)
                 .ifUnique(created -> created.listen(this::checkHiddenMethods));
+    }
+
+    private void addTasksOfMocks(Map<String, Class<?>> mocks) {
+        for (MockedBean mock : MockedBean.of(mocks, searched, beans)) {
+            kinds.stream()
+                    .filter(kind -> kind.annotation() == Durable.class)
+                    .forEach(kind -> addMethods(mock.name(), mock.realClass(), kind, mock::counterpartOf));
+        }
     }
 
     private void checkHiddenMethods(Class<?> type) {
@@ -131,14 +147,18 @@ public final class BeanMethodRegistrar
         }
     }
 
-    private <A extends Annotation> void addMethods(String bean, Class<?> type, MethodKind<A> kind) {
-        Map<Method, A> annotated = annotatedMethods(type, kind.annotation());
-        if (!annotated.isEmpty() && !found.contains(kind)) {
-            found.add(kind);
-        }
-        added.addAll(annotated.keySet());
-        annotated.forEach((method, annotation) -> {
-            BeanMethod called = new BeanMethod(method, bean, type, kind.annotation(), beans, threads());
+    /** @param calledFor gives the method that is called in the place of an annotated one; null leaves that one out */
+    private <A extends Annotation> void addMethods(
+            String bean, Class<?> type, MethodKind<A> kind, Function<Method, @Nullable Method> calledFor) {
+        annotatedMethods(type, kind.annotation()).forEach((method, annotation) -> {
+            Method invoked = calledFor.apply(method);
+            if (invoked == null) {
+                return;
+            } else if (!found.contains(kind)) {
+                found.add(kind);
+            }
+            added.add(method);
+            BeanMethod called = new BeanMethod(method, invoked, bean, type, kind.annotation(), beans, threads());
             String problem = KotlinMethods.problem(method);
             if (problem != null) {
                 throw new InvalidMethodException(called, kind.annotation(), problem);

@@ -95,13 +95,19 @@ final class RemovedMethods {
         }
     }
 
-    /** A task names its method, so it waits for that one however long it takes. */
-    void parking(Trigger trigger) {
+    /**
+     * A task names its method, so it waits for that one however long it takes.
+     *
+     * @param isFromQueue whether the trigger was parked before. Until {@link #check} claims it again, another replica may have its method
+     */
+    void parking(Trigger trigger, boolean isFromQueue) {
         String target = trigger.target();
         if (!dispatcher.accepts(JobKeys.appOf(target))) {
             return;
         } else if (methods.isOffered(target)) {
             warnIfStranded(trigger);
+            return;
+        } else if (!isFromQueue && !store.isLocal()) {
             return;
         }
         nextChecks.put(target, time.now().plus(WARNING_INTERVAL));

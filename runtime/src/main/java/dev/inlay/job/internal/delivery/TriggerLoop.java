@@ -191,7 +191,7 @@ public final class TriggerLoop {
                     wakeFor(routed.target());
                     if (store.isLocal()) {
                         // No poll would notice that nobody runs it.
-                        thread.execute(() -> removed.parking(routed));
+                        thread.execute(() -> removed.parking(routed, false));
                     }
                 });
             }
@@ -330,7 +330,7 @@ public final class TriggerLoop {
             Trigger trigger = methods.route(each);
             boolean hasMethod = JobKeys.isMethodTarget(trigger.target());
             if (hasMethod && !methods.admits(trigger.target(), trigger.target().equals(parkedFor))) {
-                removed.parking(trigger);
+                removed.parking(trigger, !parkedFor.isEmpty());
                 effects.add(new Effect.Park(trigger));
             } else if (pauses.hasJob(trigger)) {
                 results.defer(trigger, pauses.recheckTime(time.now()));

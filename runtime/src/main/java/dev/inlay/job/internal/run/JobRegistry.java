@@ -37,6 +37,7 @@ import org.jspecify.annotations.Nullable;
 import reactor.core.Disposable;
 import reactor.core.Disposables;
 import reactor.core.publisher.Mono;
+import reactor.core.scheduler.Schedulers;
 import reactor.util.context.ContextView;
 
 /** The job methods and handlers of this instance. The starter gets it as a client of the runtime, and fills it before jobs start. Thread-safe. */
@@ -50,6 +51,7 @@ public final class JobRegistry {
     private final TimeSource time;
     private final NameTable<Handler> handlers = new NameTable<>();
     private final Map<String, MethodRunner> methods = new ConcurrentHashMap<>();
+    private final Map<String, String> stampsWithoutBean = new ConcurrentHashMap<>();
     private final FormerNames formerNames = new FormerNames();
     private final List<Consumer<JobRun>> listeners = new CopyOnWriteArrayList<>();
     private final Disposable.Swap nextOffer = Disposables.swap();
@@ -209,6 +211,20 @@ public final class JobRegistry {
         return new TreeSet<>(methods.keySet());
     }
 
+    /** Subscribes to work that records calls of the type. Leaves an event loop if the first call has to read class files. */
+    public <R> Mono<R> recording(Class<?> type, Function<ContextView, Mono<R>> work) {
+        return Mono.deferContextual(caller -> {
+            TaskRecorder current = recorder;
+            return current != null && Schedulers.isInNonBlockingThread() && current.needsSearch(type)
+                    ? Mono.defer(() -> {
+                                current.search(type);
+                                return work.apply(caller);
+                            })
+                            .subscribeOn(Schedulers.boundedElastic())
+                    : work.apply(caller);
+        });
+    }
+
     /** For a function that {@link #record} gets only in a wrapper. */
     public void checkCall(Class<?> type, Class<?> function) {
         TaskRecorder current = recorder;
@@ -231,7 +247,16 @@ public final class JobRegistry {
     /** Adds to the type of a task's data which version of its method has recorded the call. */
     public String stamp(JobDefinition method, String dataType) {
         MethodRunner runner = methods.get(method.name());
-        return runner == null ? dataType : runner.arguments().stamp(dataType);
+        if (runner != null) {
+            return runner.arguments().stamp(dataType);
+        }
+        String stamp = stampsWithoutBean.get(method.name());
+        return stamp == null ? dataType : DataTypes.withStamp(dataType, stamp);
+    }
+
+    /** For a method that this instance enqueues without having its bean. */
+    public void setStamp(String method, String stamp) {
+        stampsWithoutBean.put(method, stamp);
     }
 
     public Map<String, String> captureContext(ContextView caller) {

@@ -1,0 +1,4 @@
+@NullMarked
+package dev.inlay.spring.tierapi;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,4 @@
+@NullMarked
+package dev.inlay.spring.tiers;
+
+import org.jspecify.annotations.NullMarked;

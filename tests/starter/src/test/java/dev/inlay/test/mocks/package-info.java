@@ -1,0 +1,4 @@
+@NullMarked
+package dev.inlay.test.mocks;
+
+import org.jspecify.annotations.NullMarked;

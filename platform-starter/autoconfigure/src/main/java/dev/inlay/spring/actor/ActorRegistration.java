@@ -9,6 +9,7 @@ import dev.inlay.actor.typed.ActorClass;
 import dev.inlay.annotation.InternalApi;
 import dev.inlay.codec.JsonCodec;
 import dev.inlay.spring.InlayProperties;
+import dev.inlay.spring.internal.TestSlices;
 import dev.inlay.spring.internal.VirtualThreads;
 import dev.inlay.time.internal.DetachedThreads;
 import dev.inlay.time.internal.ElasticScheduler;
@@ -25,7 +26,7 @@ import reactor.core.scheduler.Scheduler;
 
 /**
  * Registers the actor classes of the application with the runtime, before it calls the application. Fails the startup if an actor
- * needs a bean that does not exist.
+ * needs a bean that does not exist, except in a test slice, where only the calls of that actor fail.
  */
 @InternalApi
 public final class ActorRegistration implements SmartInitializingSingleton, DisposableBean {
@@ -63,9 +64,11 @@ public final class ActorRegistration implements SmartInitializingSingleton, Disp
             return;
         }
         BeanDependencies dependencies = new BeanDependencies(beans);
-        types.forEach(type -> type.dependencies().forEach(dependencies::resolve));
-        ActorClassCheck check = new ActorClassCheck(beans, dependencies);
-        types.forEach(type -> check.check(type.type()));
+        if (!TestSlices.isSlice(environment)) {
+            types.forEach(type -> type.dependencies().forEach(dependencies::resolve));
+            ActorClassCheck check = new ActorClassCheck(beans, dependencies);
+            types.forEach(type -> check.check(type.type()));
+        }
         Scheduler created = VirtualThreads.orPool(
                 THREAD_NAME, environment, size -> new ElasticScheduler(size, DetachedThreads.factory(THREAD_NAME)));
         threads = created;

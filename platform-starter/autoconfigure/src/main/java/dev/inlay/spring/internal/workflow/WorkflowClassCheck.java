@@ -83,7 +83,7 @@ final class WorkflowClassCheck extends ClassVisitor {
                         + Type.getMethodDescriptor(method)));
     }
 
-    private static Stream<Class<?>> activitiesOf(Class<?> workflow) {
+    static Stream<Class<?>> activitiesOf(Class<?> workflow) {
         return Stream.of(workflow.getDeclaredConstructors())
                 .flatMap(constructor -> Stream.of(constructor.getParameterTypes()))
                 .filter(parameter -> parameter.isAnnotationPresent(Activities.class));

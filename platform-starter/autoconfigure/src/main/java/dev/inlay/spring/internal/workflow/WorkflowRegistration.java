@@ -5,6 +5,7 @@ import dev.inlay.error.InlayException;
 import dev.inlay.internal.call.AnnotationReader;
 import dev.inlay.internal.call.WorkAdmission;
 import dev.inlay.spring.InlayProperties;
+import dev.inlay.spring.internal.TestSlices;
 import dev.inlay.spring.internal.VirtualThreads;
 import dev.inlay.spring.internal.call.BackgroundMethods;
 import dev.inlay.spring.internal.call.SpringAnnotations;
@@ -31,6 +32,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.LoggerFactory;
 import org.springframework.aop.support.AopUtils;
@@ -70,6 +72,10 @@ final class WorkflowRegistration implements SmartInitializingSingleton, SmartLif
         if (workflows.isEmpty() && declarations.isEmpty()) {
             return;
         }
+        SliceActivities slice = TestSlices.isSlice(environment) ? new SliceActivities(beans) : null;
+        if (slice != null) {
+            declarations.addAll(SliceActivities.neededBy(workflows));
+        }
         WorkflowClassCheck.checkAll(workflows, beans);
         BackgroundMethods methods = BackgroundMethods.of(beans);
         // The outbox must deliver what was committed before a crash, whether or not a bean uses the client again.
@@ -85,7 +91,10 @@ final class WorkflowRegistration implements SmartInitializingSingleton, SmartLif
                 .worker(
                         workflows,
                         declarations.stream()
-                                .map(each -> activities(each, methods))
+                                .map(each -> slice == null || slice.hasCreated(each)
+                                        ? activities(each, methods)
+                                        : activities(
+                                                each, slice.classOf(each), null, () -> slice.create(each), methods))
                                 .toList(),
                         queues(),
                         created,
@@ -128,7 +137,16 @@ final class WorkflowRegistration implements SmartInitializingSingleton, SmartLif
                     declaration,
                     "several beans have its activities, or a proxy hides the class (expected: one bean, or a @Primary one)");
         }
-        Class<?> beanClass = AopUtils.getTargetClass(bean);
+        return activities(declaration, AopUtils.getTargetClass(bean), bean, () -> bean, methods);
+    }
+
+    /** @param existing null if the first call creates the bean */
+    private ActivityBean activities(
+            Class<?> declaration,
+            Class<?> beanClass,
+            @Nullable Object existing,
+            Supplier<Object> bean,
+            BackgroundMethods methods) {
         checkSettings(declaration, beanClass);
         ActivityTransactions transactions =
                 beans.getBeanProvider(ActivityTransactions.class).getIfAvailable();
@@ -137,17 +155,17 @@ final class WorkflowRegistration implements SmartInitializingSingleton, SmartLif
                 method, absent -> Optional.ofNullable(transactions).map(all -> all.of(beanClass, method)));
         return new ActivityBean(declaration, bean, method -> once.apply(method).orElse(null), method -> {
             Method called =
-                    AopUtils.isJdkDynamicProxy(bean) ? method : ClassUtils.getMostSpecificMethod(method, beanClass);
+                    AopUtils.isJdkDynamicProxy(existing) ? method : ClassUtils.getMostSpecificMethod(method, beanClass);
             BackgroundMethods.Kind kind = once.apply(method).isPresent()
                     ? BackgroundMethods.Kind.TRANSACTIONAL_ACTIVITY
                     : BackgroundMethods.Kind.OTHER;
             methods.check(
-                    bean.getClass(),
+                    existing == null ? beanClass : existing.getClass(),
                     called,
                     kind,
                     problem ->
                             new InvalidWorkflowException(beanClass, "its method " + method.getName() + " " + problem));
-            return methods.create(beanClass, method, bean, kind);
+            return methods.create(beanClass, method, existing, kind);
         });
     }
 

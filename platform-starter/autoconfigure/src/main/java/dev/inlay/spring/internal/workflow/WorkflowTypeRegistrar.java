@@ -1,6 +1,7 @@
 package dev.inlay.spring.internal.workflow;
 
 import dev.inlay.spring.AnnotatedTypes;
+import dev.inlay.spring.internal.TestSlices;
 import dev.inlay.workflow.Activities;
 import dev.inlay.workflow.InvalidWorkflowException;
 import dev.inlay.workflow.Workflow;
@@ -18,9 +19,11 @@ import org.springframework.core.type.AnnotationMetadata;
 final class WorkflowTypeRegistrar implements ImportBeanDefinitionRegistrar {
 
     private final AnnotatedTypes types;
+    private final boolean isSlice;
 
     WorkflowTypeRegistrar(BeanFactory beans, Environment environment, ResourceLoader resourceLoader) {
         this.types = new AnnotatedTypes(beans, environment, resourceLoader);
+        this.isSlice = TestSlices.isSlice(environment);
     }
 
     @Override
@@ -34,7 +37,11 @@ final class WorkflowTypeRegistrar implements ImportBeanDefinitionRegistrar {
                 definition.getConstructorArgumentValues().addIndexedArgumentValue(0, type.getName());
                 registry.registerBeanDefinition(type.getName() + ".workflowType", definition);
             } else if (beans.length == 0) {
-                registry.registerBeanDefinition(type.getName(), new RootBeanDefinition(type));
+                RootBeanDefinition definition = new RootBeanDefinition(type);
+                if (isSlice) {
+                    definition.setLazyInit(true);
+                }
+                registry.registerBeanDefinition(type.getName(), definition);
             }
         }
     }

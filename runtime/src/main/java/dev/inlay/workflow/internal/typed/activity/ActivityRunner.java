@@ -44,6 +44,7 @@ import java.util.Objects;
 import java.util.concurrent.Callable;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.function.Function;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -253,7 +254,7 @@ public final class ActivityRunner {
         JsonCodec writer = values.resultsTo(activity.task().getRouter().getSourceAppID());
         Signature signature = target.method().signature();
         ReturnStyle style = signature.style();
-        Object bean = target.owner().bean();
+        Supplier<Object> bean = target.owner().bean();
         BackgroundMethod background = target.background();
         RunSupervisor supervisor = background == null ? ownSupervisor : background.supervisor();
         ExactlyOnce transactions = target.transactions();
@@ -265,16 +266,17 @@ public final class ActivityRunner {
             return style == ReturnStyle.VALUE
                     ? write(
                             signature,
-                            inTransaction(activity, target, attempt, input, writer, () -> attempt.invoke(bean, all)),
+                            inTransaction(
+                                    activity, target, attempt, input, writer, () -> attempt.invoke(bean.get(), all)),
                             writer)
-                    : attempt.invoke(bean, all);
+                    : attempt.invoke(bean.get(), all);
         };
         Function<Mono<Object>, Mono<String>> toJson = result -> style == ReturnStyle.VALUE
                 ? result.cast(String.class)
                 : result.singleOptional().map(value -> write(signature, value.orElse(null), writer));
         SupervisedRun.Threads onThreads = blocking -> background == null
                 ? InterruptibleCall.on(threads, blocking)
-                : background.onThread(threads, () -> bean, blocking);
+                : background.onThread(threads, bean, blocking);
 
         Mono<String> call = transactions == null || transactions.blocks()
                 ? toJson.apply(attempt.run().call(style, code, arguments, onThreads))
@@ -310,7 +312,7 @@ public final class ActivityRunner {
         BackgroundMethod method = target.background();
         return method == null
                 ? transaction.apply(call)
-                : method.advice().callWith(transaction, target.owner().bean(), call);
+                : method.advice().callWith(transaction, target.owner().bean().get(), call);
     }
 
     private String write(Signature signature, @Nullable Object result, JsonCodec writer) {

@@ -6,7 +6,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * A blocking client that calls a method of an actor by its name, for Spring MVC and other code that may block.
  *
- * <p>Get it from {@link ActorClient#blocking()}. For typed blocking calls, use {@link ActorClient#proxy(Class, String)}
+ * <p>Inject it, or call {@link ActorClient#blocking()}. For typed blocking calls, use {@link ActorClient#proxy(Class, String)}
  * with an interface whose methods return plain values. The documentation of {@link ActorClient} describes the errors
  * that any call can have. This client throws an {@link IllegalStateException} on an event loop thread. It is
  * thread-safe.

@@ -6,7 +6,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * A blocking client that calls external systems through output bindings, for Spring MVC and other code that may block.
  *
- * <p>Get it from {@link BindingClient#blocking()}. In WebFlux code, use that client instead: this one throws an
+ * <p>Inject it, or call {@link BindingClient#blocking()}. In WebFlux code, use that client instead: this one throws an
  * {@link IllegalStateException} on an event loop thread. The client is thread-safe.
  */
 public interface BlockingBindingClient {

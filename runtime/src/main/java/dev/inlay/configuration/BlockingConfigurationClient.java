@@ -9,7 +9,7 @@ import java.util.function.Consumer;
  * A blocking client that reads items from a configuration store and subscribes to their changes, for Spring MVC and
  * other code that may block.
  *
- * <p>Get it from {@link ConfigurationClient#blocking()}. The documentation of {@link ConfigurationClient} describes the
+ * <p>Inject it, or call {@link ConfigurationClient#blocking()}. The documentation of {@link ConfigurationClient} describes the
  * errors that any request can have. In WebFlux code, use that client instead: this one throws an
  * {@link IllegalStateException} on an event loop thread. The client is thread-safe.
  */

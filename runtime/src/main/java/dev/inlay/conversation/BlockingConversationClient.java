@@ -3,7 +3,7 @@ package dev.inlay.conversation;
 /**
  * A blocking client that sends prompts to a large language model, for Spring MVC and other code that may block.
  *
- * <p>Get it from {@link ConversationClient#blocking()}. The documentation of {@link ConversationClient} describes the
+ * <p>Inject it, or call {@link ConversationClient#blocking()}. The documentation of {@link ConversationClient} describes the
  * errors. In WebFlux code, use that client instead: this one throws an {@link IllegalStateException} on an event loop
  * thread. The client is thread-safe.
  */

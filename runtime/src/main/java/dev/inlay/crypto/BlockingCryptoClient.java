@@ -7,7 +7,7 @@ import java.io.OutputStream;
 /**
  * A blocking client that encrypts and decrypts byte arrays and streams, for Spring MVC and other code that may block.
  *
- * <p>Get it from {@link CryptoClient#blocking()}. The documentation of {@link CryptoClient} describes the guarantees,
+ * <p>Inject it, or call {@link CryptoClient#blocking()}. The documentation of {@link CryptoClient} describes the guarantees,
  * and the errors that any call can have. In WebFlux code, use that client instead: this one throws an
  * {@link IllegalStateException} on an event loop thread. The client is thread-safe.
  *

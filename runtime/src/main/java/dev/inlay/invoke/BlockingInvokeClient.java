@@ -7,7 +7,7 @@ import org.jspecify.annotations.Nullable;
  * A blocking client that sends HTTP requests to other applications by their app ids, for Spring MVC and other code that
  * may block.
  *
- * <p>Get it from {@link InvokeClient#blocking()}. The documentation of {@link InvokeClient} describes retries, and the
+ * <p>Inject it, or call {@link InvokeClient#blocking()}. The documentation of {@link InvokeClient} describes retries, and the
  * errors that any request can have. In WebFlux code, use that client instead: this one throws an
  * {@link IllegalStateException} on an event loop thread. The client is thread-safe.
  */

@@ -10,7 +10,7 @@ import org.jspecify.annotations.Nullable;
  * A blocking client that schedules, reads and deletes the jobs of this application, for Spring MVC and other code that
  * may block.
  *
- * <p>Get it from {@link JobClient#blocking()}. The documentation of {@link JobClient} describes the delivery guarantee
+ * <p>Inject it, or call {@link JobClient#blocking()}. The documentation of {@link JobClient} describes the delivery guarantee
  * and database transactions. In WebFlux code, use that client instead: this one throws an {@link IllegalStateException}
  * on an event loop thread. The client is thread-safe.
  */

@@ -8,7 +8,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * A blocking client that acquires distributed locks, for Spring MVC and other code that may block.
  *
- * <p>Get it from {@link LockClient#blocking()}. The documentation of {@link LockClient} describes the guarantees of a
+ * <p>Inject it, or call {@link LockClient#blocking()}. The documentation of {@link LockClient} describes the guarantees of a
  * lock, and the errors that any attempt can have. In WebFlux code, use that client instead: this one throws an
  * {@link IllegalStateException} on an event loop thread. The client is immutable and thread-safe.
  */

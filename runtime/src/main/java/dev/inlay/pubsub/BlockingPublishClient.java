@@ -8,7 +8,7 @@ import org.jspecify.annotations.Nullable;
  * A blocking client that publishes events to the topics of a message broker, for Spring MVC and other code that may
  * block.
  *
- * <p>Get it from {@link PublishClient#blocking()}. The documentation of {@link PublishClient} describes envelopes and
+ * <p>Inject it, or call {@link PublishClient#blocking()}. The documentation of {@link PublishClient} describes envelopes and
  * database transactions. In WebFlux code, use that client instead: this one throws an {@link IllegalStateException} on
  * an event loop thread. The client is thread-safe.
  */

@@ -9,8 +9,8 @@
  * <pre>{@code
  * private final BlockingPublishClient publish;
  *
- * OrderEvents(PublishClient publish) {
- *     this.publish = publish.blocking();
+ * OrderEvents(BlockingPublishClient publish) {
+ *     this.publish = publish;
  * }
  *
  * void publish(Order order) {

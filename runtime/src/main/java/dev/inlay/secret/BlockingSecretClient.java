@@ -5,7 +5,7 @@ import java.util.Map;
 /**
  * A blocking client that reads secrets from a secret store, for Spring MVC and other code that may block.
  *
- * <p>Get it from {@link SecretClient#blocking()}. The documentation of {@link SecretClient} describes the errors that
+ * <p>Inject it, or call {@link SecretClient#blocking()}. The documentation of {@link SecretClient} describes the errors that
  * any request can have. In WebFlux code, use that client instead: this one throws an {@link IllegalStateException} on
  * an event loop thread. The client is thread-safe.
  */

@@ -10,7 +10,7 @@ import java.util.Optional;
  * A blocking client that saves, reads and deletes values by key in a state store, for Spring MVC and other code that
  * may block.
  *
- * <p>Get it from {@link StateClient#blocking()}. The documentation of {@link StateClient} describes how values are
+ * <p>Inject it, or call {@link StateClient#blocking()}. The documentation of {@link StateClient} describes how values are
  * stored, and the errors that any request can have. In WebFlux code, use that client instead: the requests of this one
  * throw an {@link IllegalStateException} on an event loop thread. The client is thread-safe.
  */

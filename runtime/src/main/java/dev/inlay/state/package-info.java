@@ -8,8 +8,8 @@
  * <pre>{@code
  * private final BlockingStateClient state;
  *
- * Carts(StateClient state) {
- *     this.state = state.blocking();
+ * Carts(BlockingStateClient state) {
+ *     this.state = state;
  * }
  *
  * void save(String customer, Cart cart) {

@@ -13,7 +13,7 @@ import org.jspecify.annotations.Nullable;
  * A blocking client that starts the workflows of this application, sends them messages, and manages them, for Spring
  * MVC and other code that may block.
  *
- * <p>Get it from {@link WorkflowClient#blocking()}. The documentation of {@link WorkflowClient} describes the functions
+ * <p>Inject it, or call {@link WorkflowClient#blocking()}. The documentation of {@link WorkflowClient} describes the functions
  * that the methods take, database transactions, and the errors that any call can have. In WebFlux code, use that client
  * instead: this one throws an {@link IllegalStateException} on an event loop thread. The client is thread-safe.
  */
@@ -219,7 +219,8 @@ public interface BlockingWorkflowClient {
      * @param id the id of the workflow
      * @return the status and other information, or {@code null} if no workflow has the id
      */
-    @Nullable WorkflowInfo get(String id);
+    @Nullable
+    WorkflowInfo get(String id);
 
     /**
      * Searches the workflows of this application. The search uses an index that lags behind by about a second.

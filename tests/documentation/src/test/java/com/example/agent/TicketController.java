@@ -4,7 +4,6 @@ import com.example.agent.SupportAgent.Approval;
 import com.example.agent.SupportAgent.Decision;
 import dev.inlay.workflow.BlockingWorkflowClient;
 import dev.inlay.workflow.StartOptions;
-import dev.inlay.workflow.WorkflowClient;
 import dev.inlay.workflow.WorkflowInfo;
 import dev.inlay.workflow.WorkflowStatus;
 import org.springframework.http.HttpStatus;
@@ -24,8 +23,8 @@ class TicketController {
 
     private final BlockingWorkflowClient workflows;
 
-    TicketController(WorkflowClient workflows) {
-        this.workflows = workflows.blocking();
+    TicketController(BlockingWorkflowClient workflows) {
+        this.workflows = workflows;
     }
 
     @PutMapping("/tickets/{id}")

@@ -1,7 +1,6 @@
 package com.example.shop;
 
 import dev.inlay.pubsub.BlockingPublishClient;
-import dev.inlay.pubsub.PublishClient;
 import dev.inlay.pubsub.PublishOptions;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Service;
@@ -15,9 +14,9 @@ class Orders {
     private final JdbcClient database;
     private final BlockingPublishClient publish;
 
-    Orders(JdbcClient database, PublishClient publish) {
+    Orders(JdbcClient database, BlockingPublishClient publish) {
         this.database = database;
-        this.publish = publish.blocking();
+        this.publish = publish;
     }
 
     @Transactional

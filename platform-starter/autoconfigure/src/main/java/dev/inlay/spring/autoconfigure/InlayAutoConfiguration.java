@@ -13,6 +13,7 @@ import dev.inlay.internal.http.AppMiddleware;
 import dev.inlay.spring.AppIdentityResolver;
 import dev.inlay.spring.InlayProperties;
 import dev.inlay.spring.InlayRuntimeCustomizer;
+import dev.inlay.spring.internal.BlockingClients;
 import dev.inlay.spring.internal.VersionedDefaults;
 import dev.inlay.spring.internal.call.BackgroundLifecycle;
 import dev.inlay.spring.internal.call.BackgroundShutdown;
@@ -82,6 +83,12 @@ public class InlayAutoConfiguration {
     @Role(BeanDefinition.ROLE_INFRASTRUCTURE)
     static VersionedDefaults inlayVersionedDefaults(ConfigurableApplicationContext context) {
         return new VersionedDefaults(context.getEnvironment());
+    }
+
+    @Bean
+    @Role(BeanDefinition.ROLE_INFRASTRUCTURE)
+    static BlockingClients inlayBlockingClients() {
+        return new BlockingClients();
     }
 
     @Bean

@@ -1,18 +1,18 @@
 package dev.inlay.docs.conversation;
 
-import dev.inlay.conversation.ConversationClient;
+import dev.inlay.conversation.BlockingConversationClient;
 import org.springframework.stereotype.Service;
 
 @Service
 class Reviews {
 
-    private final ConversationClient conversations;
+    private final BlockingConversationClient conversations;
 
-    Reviews(ConversationClient conversations) {
+    Reviews(BlockingConversationClient conversations) {
         this.conversations = conversations;
     }
 
     String summarize(String review) {
-        return conversations.blocking().ask("llm", "Summarize in one sentence: " + review);
+        return conversations.ask("llm", "Summarize in one sentence: " + review);
     }
 }

@@ -5,7 +5,6 @@ import static dev.inlay.conversation.ConversationMessage.toolResult;
 import static dev.inlay.conversation.ConversationMessage.user;
 
 import dev.inlay.conversation.BlockingConversationClient;
-import dev.inlay.conversation.ConversationClient;
 import dev.inlay.conversation.ConversationRequest;
 import dev.inlay.conversation.ConversationResponse;
 import dev.inlay.conversation.ConversationTool;
@@ -22,8 +21,8 @@ class Support {
 
     private final BlockingConversationClient model;
 
-    Support(ConversationClient conversations) {
-        this.model = conversations.blocking();
+    Support(BlockingConversationClient conversations) {
+        this.model = conversations;
     }
 
     String chat(String question) {

@@ -1,6 +1,5 @@
 package dev.inlay.docs.events;
 
-import dev.inlay.binding.BindingClient;
 import dev.inlay.binding.BlockingBindingClient;
 import java.util.Map;
 import org.springframework.stereotype.Service;
@@ -12,8 +11,8 @@ class InvoiceArchive {
 
     private final BlockingBindingClient bindings;
 
-    InvoiceArchive(BindingClient bindings) {
-        this.bindings = bindings.blocking();
+    InvoiceArchive(BlockingBindingClient bindings) {
+        this.bindings = bindings;
     }
 
     void store(Invoice invoice) {

@@ -1,6 +1,6 @@
 package dev.inlay.docs.guides;
 
-import dev.inlay.crypto.CryptoClient;
+import dev.inlay.crypto.BlockingCryptoClient;
 import dev.inlay.crypto.EncryptOptions;
 import dev.inlay.crypto.KeyWrapAlgorithm;
 import org.springframework.stereotype.Service;
@@ -10,17 +10,17 @@ class Cards {
 
     private static final EncryptOptions KEY = EncryptOptions.of("cards-1", KeyWrapAlgorithm.A256KW);
 
-    private final CryptoClient crypto;
+    private final BlockingCryptoClient crypto;
 
-    Cards(CryptoClient crypto) {
+    Cards(BlockingCryptoClient crypto) {
         this.crypto = crypto;
     }
 
     byte[] seal(byte[] card) {
-        return crypto.blocking().encrypt("vault", KEY, card);
+        return crypto.encrypt("vault", KEY, card);
     }
 
     byte[] open(byte[] sealed) {
-        return crypto.blocking().decrypt("vault", sealed);
+        return crypto.decrypt("vault", sealed);
     }
 }

@@ -1,7 +1,6 @@
 package dev.inlay.docs.guides;
 
 import dev.inlay.state.BlockingStateClient;
-import dev.inlay.state.StateClient;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -19,8 +18,8 @@ class Carts {
 
     private final BlockingStateClient state;
 
-    Carts(StateClient state) {
-        this.state = state.blocking();
+    Carts(BlockingStateClient state) {
+        this.state = state;
     }
 
     void save(String customer, Cart cart) {

@@ -1,7 +1,6 @@
 package dev.inlay.docs.guides;
 
 import dev.inlay.state.BlockingStateClient;
-import dev.inlay.state.StateClient;
 import java.util.Optional;
 import org.springframework.stereotype.Service;
 
@@ -11,9 +10,9 @@ class Checkout {
     private final Shipping shipping;
     private final BlockingStateClient state;
 
-    Checkout(Shipping shipping, StateClient state) {
+    Checkout(Shipping shipping, BlockingStateClient state) {
         this.shipping = shipping;
-        this.state = state.blocking();
+        this.state = state;
     }
 
     void finish(String order, Parcel parcel) {

@@ -2,7 +2,6 @@ package dev.inlay.docs.guides;
 
 import dev.inlay.job.BlockingJobClient;
 import dev.inlay.job.Job;
-import dev.inlay.job.JobClient;
 import dev.inlay.job.JobOptions;
 import java.time.Duration;
 import org.slf4j.Logger;
@@ -18,8 +17,8 @@ class Dunning {
 
     private final BlockingJobClient jobs;
 
-    Dunning(JobClient jobs) {
-        this.jobs = jobs.blocking();
+    Dunning(BlockingJobClient jobs) {
+        this.jobs = jobs;
     }
 
     void sent(Invoice invoice) {

@@ -1,6 +1,7 @@
 package dev.inlay.docs.guides;
 
 import dev.inlay.lock.BlockingHeldLock;
+import dev.inlay.lock.BlockingLockClient;
 import dev.inlay.lock.LockClient;
 import java.time.Duration;
 import java.util.Iterator;
@@ -22,8 +23,8 @@ class LockExamples {
         return report;
     }
 
-    void batches(Iterator<Runnable> batches) {
-        try (BlockingHeldLock lock = locks.blocking().lock("import", Duration.ofMinutes(1))) {
+    void batches(BlockingLockClient locks, Iterator<Runnable> batches) {
+        try (BlockingHeldLock lock = locks.lock("import", Duration.ofMinutes(1))) {
             while (lock.isHeld() && batches.hasNext()) {
                 batches.next().run();
             }

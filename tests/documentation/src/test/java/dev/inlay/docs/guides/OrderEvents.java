@@ -1,7 +1,6 @@
 package dev.inlay.docs.guides;
 
 import dev.inlay.pubsub.BlockingPublishClient;
-import dev.inlay.pubsub.PublishClient;
 import dev.inlay.pubsub.Topic;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -16,8 +15,8 @@ class OrderEvents {
 
     private final BlockingPublishClient publish;
 
-    OrderEvents(PublishClient publish) {
-        this.publish = publish.blocking();
+    OrderEvents(BlockingPublishClient publish) {
+        this.publish = publish;
     }
 
     void publish(Order order) {

@@ -1,7 +1,6 @@
 package dev.inlay.docs.guides;
 
 import dev.inlay.state.BlockingStateClient;
-import dev.inlay.state.StateClient;
 import org.springframework.http.ResponseEntity;
 import org.springframework.web.bind.annotation.GetMapping;
 import org.springframework.web.bind.annotation.PathVariable;
@@ -16,8 +15,8 @@ class Orders {
 
     private final BlockingStateClient state;
 
-    Orders(StateClient state) {
-        this.state = state.blocking();
+    Orders(BlockingStateClient state) {
+        this.state = state;
     }
 
     @PutMapping("/orders/{id}")

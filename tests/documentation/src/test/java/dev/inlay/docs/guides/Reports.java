@@ -1,20 +1,20 @@
 package dev.inlay.docs.guides;
 
-import dev.inlay.lock.LockClient;
+import dev.inlay.lock.BlockingLockClient;
 import java.time.Duration;
 import org.springframework.stereotype.Service;
 
 @Service
 class Reports {
 
-    private final LockClient locks;
+    private final BlockingLockClient locks;
 
-    Reports(LockClient locks) {
+    Reports(BlockingLockClient locks) {
         this.locks = locks;
     }
 
     String create() {
-        return locks.blocking().withLock("report", Duration.ofSeconds(10), lock -> write(lock.fencingToken()));
+        return locks.withLock("report", Duration.ofSeconds(10), lock -> write(lock.fencingToken()));
     }
 
     private String write(long token) {

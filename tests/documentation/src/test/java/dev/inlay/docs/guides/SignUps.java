@@ -1,7 +1,6 @@
 package dev.inlay.docs.guides;
 
 import dev.inlay.job.BlockingJobClient;
-import dev.inlay.job.JobClient;
 import dev.inlay.job.TaskOptions;
 import java.time.Duration;
 import java.util.List;
@@ -12,8 +11,8 @@ class SignUps {
 
     private final BlockingJobClient jobs;
 
-    SignUps(JobClient jobs) {
-        this.jobs = jobs.blocking();
+    SignUps(BlockingJobClient jobs) {
+        this.jobs = jobs;
     }
 
     void signedUp(long userId) {

@@ -6,7 +6,7 @@ import static org.mockito.Mockito.verify;
 import dev.inlay.docs.workflows.Shop.Order;
 import dev.inlay.test.InlayTest;
 import dev.inlay.test.TestTime;
-import dev.inlay.workflow.WorkflowClient;
+import dev.inlay.workflow.BlockingWorkflowClient;
 import dev.inlay.workflow.WorkflowStatus;
 import java.time.Duration;
 import org.junit.jupiter.api.Test;
@@ -20,7 +20,7 @@ class OrderWorkflowTests {
     Orders orders;
 
     @Autowired
-    WorkflowClient workflows;
+    BlockingWorkflowClient workflows;
 
     @Autowired
     TestTime time;
@@ -35,7 +35,7 @@ class OrderWorkflowTests {
 
         time.advance(Duration.ofDays(3));
 
-        assertThat(workflows.blocking().get("42").status()).isEqualTo(WorkflowStatus.FAILED);
+        assertThat(workflows.get("42").status()).isEqualTo(WorkflowStatus.FAILED);
         verify(payments).refund(order);
     }
 }

@@ -2,7 +2,6 @@ package dev.inlay.docs.workflows;
 
 import dev.inlay.docs.workflows.Shop.Order;
 import dev.inlay.workflow.BlockingWorkflowClient;
-import dev.inlay.workflow.WorkflowClient;
 import org.springframework.stereotype.Service;
 
 @Service
@@ -10,8 +9,8 @@ class Orders {
 
     private final BlockingWorkflowClient workflows;
 
-    Orders(WorkflowClient workflows) {
-        this.workflows = workflows.blocking();
+    Orders(BlockingWorkflowClient workflows) {
+        this.workflows = workflows;
     }
 
     void place(Order order) {

@@ -5,7 +5,6 @@ import dev.inlay.job.Job;
 import dev.inlay.pubsub.Topic;
 import dev.inlay.workflow.BlockingWorkflowClient;
 import dev.inlay.workflow.StartOptions;
-import dev.inlay.workflow.WorkflowClient;
 import java.time.Clock;
 import java.time.LocalDate;
 import java.util.List;
@@ -17,8 +16,8 @@ class Starters {
     private final BlockingWorkflowClient workflows;
     private final Clock clock;
 
-    Starters(WorkflowClient workflows, Clock clock) {
-        this.workflows = workflows.blocking();
+    Starters(BlockingWorkflowClient workflows, Clock clock) {
+        this.workflows = workflows;
         this.clock = clock;
     }
 

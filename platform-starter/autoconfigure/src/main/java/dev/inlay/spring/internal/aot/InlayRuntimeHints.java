@@ -2,12 +2,14 @@ package dev.inlay.spring.internal.aot;
 
 import dev.inlay.component.ComponentFactory;
 import dev.inlay.component.ComponentFactorySource;
+import dev.inlay.spring.internal.BlockingClients;
 import dev.inlay.spring.internal.datasource.DataSourceBeans;
 import dev.inlay.spring.redis.RedisConnectionProperties;
 import java.sql.Connection;
 import java.util.List;
 import java.util.ServiceLoader;
 import org.jspecify.annotations.Nullable;
+import org.springframework.aot.hint.ExecutableMode;
 import org.springframework.aot.hint.MemberCategory;
 import org.springframework.aot.hint.RuntimeHints;
 import org.springframework.aot.hint.RuntimeHintsRegistrar;
@@ -31,6 +33,7 @@ final class InlayRuntimeHints implements RuntimeHintsRegistrar {
     @Override
     public void registerHints(RuntimeHints hints, @Nullable ClassLoader classes) {
         RESOURCES.forEach(hints.resources()::registerPattern);
+        BlockingClients.methods().forEach(method -> hints.reflection().registerMethod(method, ExecutableMode.INVOKE));
         addProviders(ComponentFactory.class, hints, classes);
         addProviders(ComponentFactorySource.class, hints, classes);
         for (String name : List.of(

@@ -65,7 +65,7 @@ public final class DiscardedCallCheck implements SmartInitializingSingleton {
         for (DiscardedCalls.Call call : DiscardedCalls.in(type)) {
             LOG.warn(
                     "The call of {} in {}{} does nothing, because nobody subscribes to its result"
-                            + " (cure: call blocking() on the client first; in reactive code, return the result)",
+                            + " (cure: inject the blocking client, or call blocking() on the client first; in reactive code, return the result)",
                     call.method(),
                     type.getName(),
                     call.line() == 0 ? "" : ", line " + call.line() + ",");

@@ -94,6 +94,23 @@ class FailedTriggerEndpointsTests {
     }
 
     @Test
+    void aSearchHasTheFailedJobsAndTheirNumber() {
+        assertThat(call(HttpMethod.GET, "jobs/-/tasks?state=failed&text=second&stackTraces=false"))
+                .isEqualTo("{\"tasks\":[{\"name\":\"second\",\"method\":\"(other)\",\"state\":\"FAILED\","
+                        + "\"time\":\"1970-01-01T00:00:13Z\",\"failedAttempts\":4,\"arguments\":{\"id\":1},"
+                        + "\"failedId\":\"" + newestId() + "\",\"reason\":\"the application has responded with status 500\"}],"
+                        + "\"complete\":true}");
+        assertThat(call(HttpMethod.GET, "jobs/-/tasks?limit=1&arguments=false"))
+                .contains("second", "nextPageToken")
+                .doesNotContain("arguments");
+        assertThat(call(HttpMethod.GET, "jobs/-/tasks/count"))
+                .isEqualTo("{\"total\":2,\"methods\":{\"(other)\":2},\"complete\":true}");
+        for (String query : List.of("state=gone", "limit=101", "arguments=no", "pageToken=AAAA", "method=%00")) {
+            assertThat(call(HttpMethod.GET, "jobs/-/tasks?" + query)).contains("ERR_BAD_REQUEST", "expected");
+        }
+    }
+
+    @Test
     void oneIsListedAndRetriedAndTheOthersAreDiscarded() {
         String id = newestId();
         assertThat(send(HttpMethod.GET, "?limit=1").replaceFirst("Bytes\":[1-9]\\d*", "Bytes\":N"))

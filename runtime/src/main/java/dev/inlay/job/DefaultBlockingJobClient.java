@@ -47,6 +47,11 @@ record DefaultBlockingJobClient(JobClient client) implements BlockingJobClient {
     }
 
     @Override
+    public <T> TaskReceipt submit(Class<T> type, TaskCall<T> call, TaskOptions options) {
+        return Objects.requireNonNull(await(client.submit(type, call, options)));
+    }
+
+    @Override
     public <T, E> void enqueueAll(
             Class<T> type, Iterable<E> items, TaskCall.ForEach<T, E> call, Function<E, TaskOptions> options) {
         await(client.enqueueAll(type, items, call, options));

@@ -9,8 +9,11 @@ import dev.inlay.job.internal.TaskSink;
 import dev.inlay.job.internal.TaskTable;
 import dev.inlay.job.internal.move.ApplicationScheduler;
 import dev.inlay.pubsub.PublishRequest;
+import dev.inlay.scheduler.Job;
 import dev.inlay.scheduler.JobSchedulerException;
 import dev.inlay.time.TimeSource;
+import java.util.List;
+import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import reactor.core.publisher.Flux;
@@ -23,10 +26,20 @@ record DefaultJobChanges(DefaultJobClient immediate, TimeSource time) implements
 
     @Override
     public JobClient client(JobOutbox outbox) {
-        TaskSink inOutbox = (tasks, events) -> Flux.fromIterable(events.get())
-                .concatMap(event -> outbox.offer(event.topic(), () -> event)
-                        .flatMap(isStored -> isStored ? Mono.empty() : apply(event)))
-                .then();
+        TaskSink inOutbox = new TaskSink() {
+            @Override
+            public Mono<Void> add(List<Job> tasks, Supplier<List<PublishRequest>> events) {
+                return Flux.fromIterable(events.get())
+                        .concatMap(event -> outbox.offer(event.topic(), () -> event)
+                                .flatMap(isStored -> isStored ? Mono.empty() : apply(event)))
+                        .then();
+            }
+
+            @Override
+            public <T> Mono<T> await(Mono<T> read) {
+                return outbox.keepTransaction(read.flux()).singleOrEmpty();
+            }
+        };
         return new TransactionalJobClient(immediate, outbox, () -> Mono.just(inOutbox), time);
     }
 
@@ -65,7 +78,7 @@ record DefaultJobChanges(DefaultJobClient immediate, TimeSource time) implements
     public Mono<Void> apply(PublishRequest stored) {
         return Mono.defer(() -> {
             JobChange change = JobChange.of(stored);
-            return change.applyTo(immediate.jobs(), JobChange.dataTypeOf(stored))
+            return change.applyTo(immediate.writer(), JobChange.dataTypeOf(stored))
                     .onErrorResume(DefaultJobChanges::isInvalid, error -> {
                         LOG.error(
                                 "The committed change of the job '{}' is skipped: {}",

@@ -62,10 +62,12 @@ record DefaultJobClient(RawJobClient jobs, JobScheduler scheduler, JobRegistry h
 
     @Override
     public <T> Mono<String> enqueue(Class<T> type, TaskCall<T> call, TaskOptions options) {
-        return handlers.recording(type, caller -> {
-            dev.inlay.scheduler.Job task = task(type, call, options, dataType(caller));
-            return store(task).thenReturn(task.key().name());
-        });
+        return submit(type, call, options).map(TaskReceipt::name);
+    }
+
+    @Override
+    public <T> Mono<TaskReceipt> submit(Class<T> type, TaskCall<T> call, TaskOptions options) {
+        return handlers.recording(type, caller -> store(task(type, call, options, dataType(caller), caller)));
     }
 
     @Override
@@ -92,26 +94,31 @@ record DefaultJobClient(RawJobClient jobs, JobScheduler scheduler, JobRegistry h
         Iterator<E> rest = items.iterator();
         return new TaskChunks(rest::hasNext, () -> {
             E item = rest.next();
-            return task(type, bean -> call.call(bean, item), options.apply(item), dataType);
+            return task(type, bean -> call.call(bean, item), options.apply(item), dataType, caller);
         });
     }
 
-    <T> dev.inlay.scheduler.Job task(Class<T> type, TaskCall<T> call, TaskOptions options, String dataType) {
+    <T> dev.inlay.scheduler.Job task(
+            Class<T> type, TaskCall<T> call, TaskOptions options, String dataType, ContextView caller) {
         TaskRecorder.Recorded recorded = handlers.record(type, call);
         JobDefinition method = recorded.method();
         String name = TaskLabels.nameOf(method.name(), options);
+        String withKeys = new TaskKeys(handlers.ownKeys(), caller).addTo(dataType, method, name, options);
         return jobOf(
                 name,
                 options.schedule().withFailurePolicy(method.policy().fallback()),
-                new JobData(
-                        handlers.stamp(method, TaskLabels.addTo(dataType, name, options, handlers)),
-                        recorded.arguments()));
+                new JobData(handlers.stamp(method, TaskLabels.addTo(withKeys, name, options, handlers)), recorded.arguments()));
     }
 
-    Mono<Void> store(dev.inlay.scheduler.Job task) {
-        return jobs.schedule(task, false)
-                .onErrorComplete(JobException::isDuplicate)
-                .onErrorMap(error -> explain("enqueue", task.key().name(), error));
+    Mono<TaskReceipt> store(dev.inlay.scheduler.Job task) {
+        String name = task.key().name();
+        return writer().store(task)
+                .map(outcome -> new TaskReceipt(name, outcome, false))
+                .onErrorMap(error -> explain("enqueue", name, error));
+    }
+
+    TaskWriter writer() {
+        return new TaskWriter(jobs, scheduler, handlers);
     }
 
     String dataType(ContextView caller) {

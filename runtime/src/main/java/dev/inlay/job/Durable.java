@@ -97,6 +97,14 @@ public @interface Durable {
     int concurrency() default 0;
 
     /**
+     * The maximum number of tasks of this method with the same {@linkplain TaskOptions#withConcurrencyKey concurrency key} that run at the same
+     * time, on all instances together. If it is set, a task without a concurrency key is refused.
+     *
+     * @return the limit, or 0 for the default: one for each key, and no limit for the tasks without a key
+     */
+    int concurrencyPerKey() default 0;
+
+    /**
      * The maximum rate at which attempts of this method start, on all instances together. The starts are spaced evenly.
      *
      * @return a number and a period, such as {@code 10/s}, {@code 100/m} or {@code 5/15m}, or an empty string for no limit
@@ -110,4 +118,12 @@ public @interface Durable {
      * @return a number that is higher for more urgent work
      */
     int priority() default 0;
+
+    /**
+     * The method that is called after the last attempt has failed. It is a {@code @Durable} method of the same bean, whose parameters are
+     * those of this method and then a {@link TaskFailure}. Inlay enqueues the call as a background task, so it has its own attempts.
+     *
+     * @return the name of that method in Java, or an empty string for none
+     */
+    String onFailure() default "";
 }

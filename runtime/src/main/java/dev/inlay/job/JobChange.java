@@ -4,6 +4,7 @@ import dev.inlay.codec.JsonCodec;
 import dev.inlay.internal.format.NewerFormatException;
 import dev.inlay.job.internal.JobChanges;
 import dev.inlay.job.internal.JobOutbox;
+import dev.inlay.job.internal.run.TaskData;
 import dev.inlay.message.MessageHeaders;
 import dev.inlay.pubsub.BrokerMessage;
 import dev.inlay.pubsub.PublishRequest;
@@ -50,7 +51,13 @@ record JobChange(
         SCHEDULE,
         SCHEDULE_IF_ABSENT,
         DELETE,
-        DELETE_ALL
+        DELETE_ALL,
+        /** Of a task with options. A release that would ignore them cannot read this name, and keeps the change. */
+        ENQUEUE;
+
+        static Operation ofTask(Job task) {
+            return TaskData.hasOptions(task.data().type()) ? ENQUEUE : SCHEDULE_IF_ABSENT;
+        }
     }
 
     /** @param due replaces the due time of the job */
@@ -84,8 +91,11 @@ record JobChange(
         return toEvent(JobChanges.DESTINATION, Map.of(BrokerMessage.KEY, "jobs"), dataType);
     }
 
+    /** A task that may replace another one must not overtake it. */
     PublishRequest toTaskEvent(String dataType) {
-        return toEvent(JobChanges.TASKS, Map.of(), dataType);
+        boolean mayReplace = TaskData.onDuplicateOf(dataType) != OnDuplicate.DROP;
+        return toEvent(
+                JobChanges.TASKS, mayReplace ? Map.of(BrokerMessage.KEY, topic(operation, name)) : Map.of(), dataType);
     }
 
     private PublishRequest toEvent(String destination, Map<String, String> order, String dataType) {
@@ -114,10 +124,12 @@ record JobChange(
                 : "job-" + Integer.toHexString(Objects.hashCode(name));
     }
 
-    Mono<Void> applyTo(RawJobClient jobs, String dataType) {
+    Mono<Void> applyTo(TaskWriter tasks, String dataType) {
+        RawJobClient jobs = tasks.jobs();
         return switch (operation) {
             case SCHEDULE -> jobs.schedule(job(dataType), true);
             case SCHEDULE_IF_ABSENT -> jobs.schedule(job(dataType), false).onErrorComplete(JobException::isDuplicate);
+            case ENQUEUE -> tasks.store(job(dataType)).then();
             case DELETE -> jobs.delete(name);
             case DELETE_ALL -> jobs.deleteAll(name);
         };

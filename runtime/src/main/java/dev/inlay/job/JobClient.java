@@ -140,6 +140,21 @@ public interface JobClient {
     }
 
     /**
+     * Enqueues a background task as {@link #enqueue(Class, TaskCall, TaskOptions)} does, and tells what has become of it. In a database
+     * transaction, the answer for a task with a key is {@linkplain TaskReceipt#isProvisional provisional}.
+     *
+     * @param <T> the type of the bean
+     * @param type the class or interface of the bean
+     * @param call calls the method, as {@code mails -> mails.send(id)}. The arguments are stored as JSON
+     * @param options when the task is due, its keys, and the choice for a duplicate
+     * @return the name of the task, and whether it was enqueued, was dropped, has replaced another task or follows one
+     * @throws IllegalArgumentException if the call is not that of one {@link Durable @Durable} method
+     */
+    default <T> Mono<TaskReceipt> submit(Class<T> type, TaskCall<T> call, TaskOptions options) {
+        throw unsupported("submit");
+    }
+
+    /**
      * Enqueues a background task for each item. In a database transaction, all tasks are part of that transaction. Otherwise a call
      * that fails may have enqueued some of them.
      *

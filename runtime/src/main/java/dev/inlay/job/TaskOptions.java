@@ -6,7 +6,7 @@ import java.time.Instant;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
-/** When a background task is due, and its key against duplicates. The options are immutable. */
+/** When a background task is due, and its keys. The options are immutable. */
 public final class TaskOptions {
 
     private static final TaskOptions NOW = after(Duration.ZERO);
@@ -14,11 +14,24 @@ public final class TaskOptions {
     private final JobOptions schedule;
     private final @Nullable String key;
     private final @Nullable String label;
+    private final @Nullable OnDuplicate onDuplicate;
+    private final @Nullable String concurrencyKey;
 
-    private TaskOptions(JobOptions schedule, @Nullable String key, @Nullable String label) {
+    private TaskOptions(JobOptions schedule) {
+        this(schedule, null, null, null, null);
+    }
+
+    private TaskOptions(
+            JobOptions schedule,
+            @Nullable String key,
+            @Nullable String label,
+            @Nullable OnDuplicate onDuplicate,
+            @Nullable String concurrencyKey) {
         this.schedule = schedule;
         this.key = key;
         this.label = label;
+        this.onDuplicate = onDuplicate;
+        this.concurrencyKey = concurrencyKey;
     }
 
     /** {@return options for a task that is due immediately} */
@@ -33,7 +46,7 @@ public final class TaskOptions {
      * @return the new options
      */
     public static TaskOptions after(Duration delay) {
-        return new TaskOptions(JobOptions.after(delay.isNegative() ? Duration.ZERO : delay), null, null);
+        return new TaskOptions(JobOptions.after(delay.isNegative() ? Duration.ZERO : delay));
     }
 
     /**
@@ -43,18 +56,18 @@ public final class TaskOptions {
      * @return the new options
      */
     public static TaskOptions at(Instant time) {
-        return new TaskOptions(JobOptions.at(time), null, null);
+        return new TaskOptions(JobOptions.at(time));
     }
 
     /**
      * Returns a copy of these options with a key against duplicates. The task is not enqueued while the same method has a task with this key
-     * that is waiting or running.
+     * that is waiting or running, unless you {@linkplain #onDuplicate choose otherwise}.
      *
      * @param key any text, such as the id of an order
      * @return the new options
      */
     public TaskOptions withKey(String key) {
-        return new TaskOptions(schedule, Objects.requireNonNull(key, "the key of a task is null"), label);
+        return new TaskOptions(schedule, Objects.requireNonNull(key, "the key of a task is null"), label, onDuplicate, concurrencyKey);
     }
 
     /**
@@ -70,7 +83,35 @@ public final class TaskOptions {
             throw new IllegalArgumentException(
                     "the label of a task is blank (expected: a text, as 'Mail for order 4711')");
         }
-        return new TaskOptions(schedule, key, stored);
+        return new TaskOptions(schedule, key, stored, onDuplicate, concurrencyKey);
+    }
+
+    /**
+     * Returns a copy of these options with a choice for the case that another task has {@linkplain #withKey the key}. Without a choice, the
+     * new task is dropped; with {@code inlay.defaults=3}, a task that enqueues its own key runs again.
+     *
+     * @param choice what becomes of the new task
+     * @return the new options, which need a key
+     */
+    public TaskOptions onDuplicate(OnDuplicate choice) {
+        return new TaskOptions(
+                schedule, key, label, Objects.requireNonNull(choice, "the choice for a duplicate is null"), concurrencyKey);
+    }
+
+    /**
+     * Returns a copy of these options with a concurrency key. Of the tasks of one method with this key, one runs at a time on all instances
+     * together, or as many as {@link Durable#concurrencyPerKey} allows. The keys take turns, so the backlog of one key delays no other key.
+     *
+     * @param concurrencyKey any text, such as the id of a customer
+     * @return the new options
+     */
+    public TaskOptions withConcurrencyKey(String concurrencyKey) {
+        return new TaskOptions(
+                schedule,
+                key,
+                label,
+                onDuplicate,
+                Objects.requireNonNull(concurrencyKey, "the concurrency key of a task is null"));
     }
 
     JobOptions schedule() {
@@ -87,22 +128,35 @@ public final class TaskOptions {
         return label;
     }
 
+    @Nullable
+    OnDuplicate choiceForDuplicate() {
+        return onDuplicate;
+    }
+
+    @Nullable
+    String concurrencyKey() {
+        return concurrencyKey;
+    }
+
     @Override
     public boolean equals(@Nullable Object other) {
         return other instanceof TaskOptions options
                 && schedule.equals(options.schedule)
                 && Objects.equals(key, options.key)
-                && Objects.equals(label, options.label);
+                && Objects.equals(label, options.label)
+                && onDuplicate == options.onDuplicate
+                && Objects.equals(concurrencyKey, options.concurrencyKey);
     }
 
     @Override
     public int hashCode() {
-        return Objects.hash(schedule, key, label);
+        return Objects.hash(schedule, key, label, onDuplicate, concurrencyKey);
     }
 
     @Override
     public String toString() {
         return "TaskOptions[due=" + schedule.dueTime() + ", key=" + key + (label == null ? "" : ", label=" + label)
-                + "]";
+                + (onDuplicate == null ? "" : ", onDuplicate=" + onDuplicate)
+                + (concurrencyKey == null ? "" : ", concurrencyKey=" + concurrencyKey) + "]";
     }
 }

@@ -8,6 +8,7 @@ import dev.inlay.internal.failure.CallerErrors;
 import dev.inlay.job.JobChange.Operation;
 import dev.inlay.job.internal.JobOutbox;
 import dev.inlay.job.internal.TaskSink;
+import dev.inlay.job.internal.run.SchedulerSupport;
 import dev.inlay.job.internal.trigger.TaskNames;
 import dev.inlay.pubsub.PublishRequest;
 import dev.inlay.scheduler.Job;
@@ -24,6 +25,7 @@ import java.util.List;
 import java.util.function.BiFunction;
 import java.util.function.Function;
 import java.util.function.Supplier;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 import org.reactivestreams.Publisher;
 import reactor.core.publisher.Flux;
@@ -91,10 +93,36 @@ record TransactionalJobClient(
     @Override
     public <T> Mono<String> enqueue(Class<T> type, TaskCall<T> call, TaskOptions options) {
         return immediate.handlers().recording(type, caller -> {
-            Job task = immediate.task(type, call, options, immediate.dataType(caller));
-            return inTransaction(sink -> add(sink, List.of(task)), () -> immediate.store(task))
+            Job task = immediate.task(type, call, options, immediate.dataType(caller), caller);
+            return inTransaction(
+                            sink -> add(sink, List.of(task)),
+                            () -> immediate.store(task).then())
                     .thenReturn(task.key().name());
         });
+    }
+
+    @Override
+    public <T> Mono<TaskReceipt> submit(Class<T> type, TaskCall<T> call, TaskOptions options) {
+        return immediate.handlers().recording(type, caller -> {
+            Job task = immediate.task(type, call, options, immediate.dataType(caller), caller);
+            return inTransaction(sink -> submit(sink, task), () -> immediate.store(task));
+        });
+    }
+
+    /** The read comes first, because a connection without a transaction commits at once. */
+    private Mono<TaskReceipt> submit(TaskSink sink, Job task) {
+        String name = task.key().name();
+        boolean hasKey = TaskNames.hasKey(name);
+        Mono<TaskReceipt.Outcome> outcome = hasKey
+                ? awaitIn(sink, task, immediate.writer().predict(task))
+                : Mono.just(TaskReceipt.Outcome.ENQUEUED);
+        return checkSupport(sink, List.of(task)).then(outcome).flatMap(expected -> insert(sink, List.of(task))
+                .thenReturn(new TaskReceipt(name, expected, hasKey)));
+    }
+
+    private static <T> Mono<T> awaitIn(TaskSink sink, Job task, Mono<T> read) {
+        return sink.await(read.onErrorMap(
+                error -> DefaultJobClient.explain("enqueue", task.key().name(), error)));
     }
 
     @Override
@@ -123,7 +151,7 @@ record TransactionalJobClient(
                 () -> deletion);
     }
 
-    private Mono<Void> inTransaction(Function<TaskSink, Mono<Void>> work, Supplier<Mono<Void>> otherwise) {
+    private <T> Mono<T> inTransaction(Function<TaskSink, Mono<T>> work, Supplier<Mono<T>> otherwise) {
         return transactions
                 .current()
                 .map(work)
@@ -131,14 +159,26 @@ record TransactionalJobClient(
                 .flatMap(chosen -> chosen);
     }
 
-    /** Checks the tasks on each of their ways, so that an application behaves alike with every scheduler. */
     private Mono<Void> add(TaskSink sink, List<Job> tasks) {
+        return checkSupport(sink, tasks).then(Mono.defer(() -> insert(sink, tasks)));
+    }
+
+    private Mono<Void> checkSupport(TaskSink sink, List<Job> tasks) {
+        SchedulerSupport support = immediate.handlers().support();
+        return tasks.stream()
+                .filter(support::isInDoubtFor)
+                .findFirst()
+                .map(task -> awaitIn(sink, task, TaskWriter.explained(support.checkInTransaction(task))))
+                .orElse(Mono.empty());
+    }
+
+    /** Checks the tasks on each of their ways, so that an application behaves alike with every scheduler. */
+    private Mono<Void> insert(TaskSink sink, List<Job> tasks) {
         List<JobChange> changes = tasks.stream()
-                .map(task -> checked(Operation.SCHEDULE_IF_ABSENT, task))
+                .map(task -> checked(Operation.ofTask(task), task))
                 .toList();
-        String dataType = tasks.get(0).data().type();
-        return sink.add(tasks, () -> changes.stream()
-                .map(change -> change.toTaskEvent(dataType))
+        return sink.add(tasks, () -> IntStream.range(0, tasks.size())
+                .mapToObj(i -> changes.get(i).toTaskEvent(tasks.get(i).data().type()))
                 .toList());
     }
 

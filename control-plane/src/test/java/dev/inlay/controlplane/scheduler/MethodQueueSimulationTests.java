@@ -5,12 +5,16 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.inlay.job.internal.delivery.MethodOffer;
 import dev.inlay.job.internal.trigger.TaskNames;
 import dev.inlay.protocol.internal.scheduler.Job;
+import dev.inlay.testkit.internal.job.TestJobs;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
+import java.util.function.Consumer;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** The queue of a method with several replicas, in virtual time. */
@@ -35,13 +39,62 @@ class MethodQueueSimulationTests {
     @ValueSource(ints = {1, 2, 3, 5})
     void theLimitHoldsThroughCrashesRestartsAndLostReplies(int limit) {
         SimulatedCluster cluster = new SimulatedCluster(limit);
-        Random random = new Random(limit);
+
+        withFaults(cluster, new Random(limit), mail(2, limit), first -> backlog(cluster, first, 300));
+
+        assertThat(cluster.mostRunning()).isEqualTo(limit);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"1, 0", "2, 0", "1, 3", "3, 0"})
+    void theLimitOfEachKeyHoldsThroughCrashesRestartsAndLostReplies(int limitPerKey, int limit) {
+        SimulatedCluster cluster = new SimulatedCluster(limitPerKey);
+        MethodOffer mail = new MethodOffer("mail", List.of(), true, 4, limit, limitPerKey);
+
+        withFaults(cluster, new Random(limitPerKey + limit), mail, first -> {
+            backlog(cluster, first, 0);
+            IntStream.range(0, 400).forEach(i -> enqueue(first, i % 5 == 0 ? "" : "key" + i % 5, i % 2));
+        });
+
+        assertThat(cluster.mostRunningPerKey()).isEqualTo(limitPerKey);
+    }
+
+    @Test
+    void aTaskWaitsForNoBacklogOfAnotherKeyOrWithoutAKey() {
+        SimulatedCluster cluster = new SimulatedCluster(1);
+        SimulatedCluster.Replica replica = cluster.replica("only");
+        replica.connect("shop", new MethodOffer("mail", List.of(), true, 1, 0, 5));
+        backlog(cluster, replica, 0);
+        IntStream.range(0, 300).forEach(i -> enqueue(replica, i % 2 == 0 ? "big" : "", 0));
+        cluster.run(Duration.ofSeconds(1));
+
+        List<String> others = List.of(enqueue(replica, "a", 0), enqueue(replica, "z", 0));
+        cluster.run(Duration.ofSeconds(3));
+
+        assertThat(others)
+                .allSatisfy(task -> assertThat(cluster.deliveries(task)).containsExactly(1));
+    }
+
+    private static String enqueue(SimulatedCluster.Replica replica, String concurrencyKey, int delaySeconds) {
+        String name = TaskNames.of("mail", null);
+        replica.create(
+                name,
+                TestJobs.ofApp("shop").toBuilder()
+                        .setConcurrencyKey(concurrencyKey)
+                        .build(),
+                Job.newBuilder().setDueTime(delaySeconds + "s").build());
+        return name;
+    }
+
+    /** Three replicas work off a backlog. */
+    private static void withFaults(
+            SimulatedCluster cluster, Random random, MethodOffer method, Consumer<SimulatedCluster.Replica> fill) {
         List<SimulatedCluster.Replica> replicas = new ArrayList<>();
         for (int i = 0; i < 3; i++) {
             replicas.add(cluster.replica("first-" + i));
-            replicas.get(i).connect("shop", mail(2, limit));
+            replicas.get(i).connect("shop", method);
         }
-        backlog(cluster, replicas.get(0), 300);
+        fill.accept(replicas.get(0));
         cluster.run(Duration.ofSeconds(3));
         for (int step = 0; step < 100; step++) {
             int index = random.nextInt(3);
@@ -52,13 +105,12 @@ class MethodQueueSimulationTests {
             }
             if (replicas.get(index).isDown()) {
                 replicas.set(index, cluster.replica("next-" + step));
-                replicas.get(index).connect("shop", mail(2, limit));
+                replicas.get(index).connect("shop", method);
             }
             cluster.run(Duration.ofMillis(random.nextInt(600)));
         }
         cluster.run(Duration.ofSeconds(70));
 
-        assertThat(cluster.mostRunning()).isEqualTo(limit);
         assertThat(cluster.late()).isEmpty();
         assertThat(cluster.violations()).isEmpty();
     }

@@ -16,12 +16,14 @@ import dev.inlay.job.internal.trigger.JobKeys;
 import dev.inlay.job.internal.trigger.JobTimes;
 import dev.inlay.job.internal.trigger.Trigger;
 import dev.inlay.protocol.internal.scheduler.Job;
+import dev.inlay.protocol.internal.scheduler.JobMetadata;
 import dev.inlay.testkit.internal.job.TestJobs;
 import dev.inlay.time.TimeSource;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.ZoneOffset;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -61,6 +63,7 @@ final class SimulatedCluster {
     private final Map<String, Integer> deliveries = new HashMap<>();
     private final List<App> apps = new ArrayList<>();
     private int mostRunning;
+    private int mostRunningPerKey;
     private double successRate = 0.8;
 
     SimulatedCluster(long seed) {
@@ -94,6 +97,11 @@ final class SimulatedCluster {
     /** The most triggers that ran at the same time. */
     int mostRunning() {
         return mostRunning;
+    }
+
+    /** The same for the triggers with one concurrency key. */
+    int mostRunningPerKey() {
+        return mostRunningPerKey;
     }
 
     List<String> violations() {
@@ -204,9 +212,13 @@ final class SimulatedCluster {
         }
 
         void create(String name, String appId, Job job) {
+            create(name, TestJobs.ofApp(appId), job);
+        }
+
+        void create(String name, JobMetadata metadata, Job job) {
             NextAttempt first = Objects.requireNonNull(times.first(job, time.now()));
-            Trigger trigger = TestJobs.trigger(
-                    name, TestJobs.ofApp(appId), job, first.progress().due());
+            Trigger trigger =
+                    TestJobs.trigger(name, metadata, job, first.progress().due());
             triggers.create(trigger, null, true).subscribe(created -> {}, error -> {});
         }
 
@@ -228,7 +240,7 @@ final class SimulatedCluster {
         private final TriggerLoop.Connection connection;
         private boolean isClosed;
         private boolean declines;
-        private int running;
+        private final List<String> runningKeys = new ArrayList<>();
         private int received;
 
         private App(Replica replica, String appId, List<MethodOffer> methods) {
@@ -255,18 +267,19 @@ final class SimulatedCluster {
                 return;
             }
             delivered(delivery.trigger());
-            running++;
+            String key = delivery.trigger().concurrencyKey();
+            runningKeys.add(key);
             received++;
-            mostRunning = Math.max(
-                    mostRunning,
-                    apps.stream()
-                            .filter(app -> !app.isClosed())
-                            .mapToInt(app -> app.running)
-                            .sum());
+            List<String> running = apps.stream()
+                    .filter(app -> !app.isClosed())
+                    .flatMap(app -> app.runningKeys.stream())
+                    .toList();
+            mostRunning = Math.max(mostRunning, running.size());
+            mostRunningPerKey = Math.max(mostRunningPerKey, key.isEmpty() ? 0 : Collections.frequency(running, key));
             boolean succeeds = random.nextDouble() < successRate;
             clock.schedule(
                     () -> {
-                        running--;
+                        runningKeys.remove(key);
                         if (!isClosed && !replica.isDown) {
                             returned.add(attempt(delivery.trigger()));
                             connection.finish(delivery.id(), succeeds ? Outcome.SUCCEEDED : Outcome.failed("no"));

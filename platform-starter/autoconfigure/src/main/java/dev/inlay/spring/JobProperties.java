@@ -22,6 +22,8 @@ import org.springframework.util.unit.DataSize;
  * @param history Limits of the history of runs.
  * @param failedRetention How long a failed task, job or reminder is kept unless it is retried or discarded: a duration such as 30d, or
  *     forever. By default, each method keeps at most 10,000 for seven days, but with inlay.defaults=3 all of them forever.
+ * @param followOwnKey Whether a task that a running task enqueues under its own key runs afterwards, unless its options have a choice for
+ *     duplicates. Otherwise it is dropped, with a warning. Defaults to false, but to true with inlay.defaults=3.
  */
 public record JobProperties(
         @Nullable Boolean springCron,
@@ -29,7 +31,8 @@ public record JobProperties(
         @DefaultValue List<String> exclude,
         @Nullable Integer workers,
         @DefaultValue History history,
-        @Nullable String failedRetention) {
+        @Nullable String failedRetention,
+        @Nullable Boolean followOwnKey) {
 
     static final JobProperties DEFAULTS = new JobProperties(
             null,
@@ -50,14 +53,14 @@ public record JobProperties(
         }
     }
 
-    /** Creates settings with the default retention. */
+    /** Creates settings without those that were added later. */
     public JobProperties(
             @Nullable Boolean springCron,
             List<String> include,
             List<String> exclude,
             @Nullable Integer workers,
             History history) {
-        this(springCron, include, exclude, workers, history, null);
+        this(springCron, include, exclude, workers, history, null, null);
     }
 
     /**

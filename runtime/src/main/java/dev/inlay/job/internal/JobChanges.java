@@ -15,7 +15,7 @@ public interface JobChanges {
     /** In the place of the name of a broker. A release that does not know it finds no such component, and keeps the events. */
     String DESTINATION = "inlay:jobs";
 
-    /** The same for background tasks. Their events have no key, so they are applied at the same time. */
+    /** The same for background tasks. Only the events of tasks that may replace each other share a key. */
     String TASKS = "inlay:tasks";
 
     /** A client that offers each change to an outbox. It does not leave the caller's thread before it does so. */

@@ -27,6 +27,9 @@ public interface TaskSink {
     /** @param events the same tasks in the form for an outbox */
     Mono<Void> add(List<Job> tasks, Supplier<List<PublishRequest>> events);
 
+    /** Waits for a read outside of the transaction, and continues where the transaction can be used. */
+    <T> Mono<T> await(Mono<T> read);
+
     /** Whether {@link #add} completes on the thread of its subscriber. */
     default boolean staysOnThread() {
         return true;

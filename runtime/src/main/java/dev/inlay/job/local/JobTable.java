@@ -1,13 +1,15 @@
 package dev.inlay.job.local;
 
+import dev.inlay.job.internal.store.KeyRange;
 import dev.inlay.job.internal.store.QueuedJob;
+import dev.inlay.job.internal.trigger.JobKeys;
 import dev.inlay.scheduler.Job;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
-import java.util.HashMap;
 import java.util.HashSet;
+import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
@@ -33,7 +35,10 @@ final class JobTable {
     private final NavigableMap<String, Entry> entries = new TreeMap<>();
     private final NavigableSet<Entry> scheduled = new TreeSet<>(BY_TIME);
     private final Set<Entry> claimed = new HashSet<>();
-    private final Map<String, NavigableSet<Entry>> parked = new HashMap<>();
+
+    /** Without empty queues, of which each concurrency key would leave one. */
+    private final NavigableMap<String, NavigableSet<Entry>> parked = new TreeMap<>();
+
     private long created;
     private long bytes;
 
@@ -45,6 +50,7 @@ final class JobTable {
         private final long number;
         private JobProgress progress;
         private @Nullable Set<Entry> queue;
+        private @Nullable String parkedFor;
 
         private Entry(String key, long generation, long number, JobProgress progress) {
             this.key = key;
@@ -138,7 +144,11 @@ final class JobTable {
     }
 
     void park(Entry entry, String target) {
-        move(entry, parked.computeIfAbsent(target, name -> new TreeSet<>(BY_TIME)));
+        if (entry.equals(entries.get(entry.key))) {
+            dequeue(entry);
+            move(entry, parked.computeIfAbsent(target, name -> new TreeSet<>(BY_TIME)));
+            entry.parkedFor = target;
+        }
     }
 
     /** Has no effect on an entry that was replaced or removed. */
@@ -150,10 +160,14 @@ final class JobTable {
         }
     }
 
-    private static void dequeue(Entry entry) {
+    private void dequeue(Entry entry) {
         if (entry.queue != null) {
             entry.queue.remove(entry);
+            if (entry.parkedFor != null && entry.queue.isEmpty()) {
+                parked.remove(entry.parkedFor);
+            }
             entry.queue = null;
+            entry.parkedFor = null;
         }
     }
 
@@ -192,7 +206,22 @@ final class JobTable {
     }
 
     long countParked(String target) {
-        return parked.getOrDefault(target, Collections.emptyNavigableSet()).size();
+        return queuesOf(target).mapToLong(Set::size).sum();
+    }
+
+    /** That of a target, and those of its concurrency keys. */
+    private Stream<NavigableSet<Entry>> queuesOf(String target) {
+        return Stream.concat(Stream.ofNullable(parked.get(target)), ofKeys(target, "").values().stream());
+    }
+
+    private Map<String, NavigableSet<Entry>> ofKeys(String methodTarget, String after) {
+        String end = KeyRange.of(JobKeys.keyTarget(methodTarget, "")).to();
+        return parked.subMap(JobKeys.keyTarget(methodTarget, after), false, end, false);
+    }
+
+    List<String> parkedKeys(String methodTarget, String after, int limit) {
+        int start = JobKeys.keyTarget(methodTarget, "").length();
+        return lazily(ofKeys(methodTarget, after).keySet()).limit(limit).map(target -> target.substring(start)).toList();
     }
 
     /** An entry that is being written counts as parked, because it is neither running nor free to be moved. */
@@ -204,14 +233,18 @@ final class JobTable {
     }
 
     List<String> parkedTargets() {
-        parked.values().removeIf(Set::isEmpty);
-        return List.copyOf(parked.keySet());
+        return parked.keySet().stream()
+                .map(target -> JobKeys.isKeyTarget(target) ? JobKeys.anyKeyTarget(JobKeys.withoutKey(target)) : target)
+                .distinct()
+                .toList();
     }
 
     @Nullable
     Instant oldestParked(String target) {
-        NavigableSet<Entry> queue = parked.getOrDefault(target, Collections.emptyNavigableSet());
-        return queue.isEmpty() ? null : queue.first().at();
+        return queuesOf(target)
+                .map(queue -> queue.first().at())
+                .min(Comparator.naturalOrder())
+                .orElse(null);
     }
 
     /** The earliest first. */
@@ -226,9 +259,7 @@ final class JobTable {
 
     /** The targets for which entries are parked, in any order. */
     Stream<String> targets() {
-        return parked.entrySet().stream()
-                .filter(queue -> !queue.getValue().isEmpty())
-                .map(Map.Entry::getKey);
+        return parked.keySet().stream();
     }
 
     /** The own stream of a range counts all its elements first. */

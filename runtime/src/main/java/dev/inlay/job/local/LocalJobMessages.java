@@ -3,6 +3,7 @@ package dev.inlay.job.local;
 import com.google.protobuf.Any;
 import dev.inlay.app.JobMessages;
 import dev.inlay.component.AppIdentity;
+import dev.inlay.job.internal.run.TaskData;
 import dev.inlay.job.internal.store.JobStore;
 import dev.inlay.job.internal.trigger.JobKeys;
 import dev.inlay.job.internal.trigger.Trigger;
@@ -38,6 +39,7 @@ record LocalJobMessages(AppIdentity app) {
         NamedJob.Builder named = named(job).toBuilder();
         int dataBytes = named.getJob().getData().getSerializedSize();
         named.getJobBuilder().clearData();
+        named.setMetadata(TaskData.definedBy(job.data().type(), named.getMetadata()));
         String target = job.key().target() instanceof JobTarget.Actor actor
                 ? JobKeys.actorTarget(app.namespaceOrDefault(), actor.type())
                 : JobKeys.appTarget(app.namespaceOrDefault(), app.appId());

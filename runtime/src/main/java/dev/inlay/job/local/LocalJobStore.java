@@ -179,7 +179,7 @@ final class LocalJobStore implements JobStore {
             return writes.write(first.key())
                     .doOnError(error -> restore(previous, created))
                     .onErrorMap(error -> StateDocuments.failure("stored", error))
-                    .then(run(isDue ? () -> enqueueDue(created, first.target()) : () -> table.schedule(created)))
+                    .then(run(isDue ? () -> enqueueDue(created, first.queueTarget()) : () -> table.schedule(created)))
                     .thenReturn(true);
         });
     }
@@ -286,13 +286,18 @@ final class LocalJobStore implements JobStore {
         return locked(table::parkedTargets);
     }
 
+    @Override
+    public Mono<List<String>> parkedKeys(String methodTarget, String after, int limit) {
+        return locked(() -> table.parkedKeys(methodTarget, after, limit));
+    }
+
     private Optional<Entry> claimedEntry(Trigger trigger) {
         return Optional.ofNullable(table.claimed(trigger.key(), trigger.generation()));
     }
 
     @Override
     public Mono<Void> park(Trigger trigger) {
-        return run(() -> claimedEntry(trigger).ifPresent(entry -> table.park(entry, trigger.target())));
+        return run(() -> claimedEntry(trigger).ifPresent(entry -> table.park(entry, trigger.queueTarget())));
     }
 
     @Override

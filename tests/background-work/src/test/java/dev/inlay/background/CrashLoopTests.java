@@ -66,6 +66,23 @@ class CrashLoopTests extends BackgroundContract {
     }
 
     @Test
+    void a_task_that_has_ended_processes_calls_the_method_for_its_failure() {
+        BlockingJobClient jobs = latest.getBean(JobClient.class).blocking();
+        Script poison = new Script(script -> {});
+        jobs.pause("Tasks.watched");
+        String name = jobs.enqueue(
+                Tasks.class,
+                tasks -> tasks.watched(poison.id),
+                TaskOptions.at(Instant.now().minusSeconds(60)));
+        new CrashRemains(latest).ofJob("Tasks.watched", name);
+
+        jobs.resume("Tasks.watched");
+
+        assertThat(poison.failure).succeedsWithin(LIMIT).asString().contains("5 processes have ended");
+        assertThat(poison.runs).hasValue(0);
+    }
+
+    @Test
     void an_activity_that_has_ended_processes_is_set_aside_and_other_work_runs() throws IOException {
         CompletableFuture<String> workflow = new CompletableFuture<>();
         Script poison = submit(Kind.ACTIVITY, released, "plain", script -> {

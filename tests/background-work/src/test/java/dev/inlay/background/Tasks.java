@@ -1,6 +1,7 @@
 package dev.inlay.background;
 
 import dev.inlay.job.Durable;
+import dev.inlay.job.TaskFailure;
 import jakarta.validation.constraints.Size;
 import java.util.concurrent.CompletableFuture;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnProperty;
@@ -22,6 +23,16 @@ public class Tasks {
     @Durable(attempts = 2, backoff = "10ms")
     public void plain(String id) {
         Script.run(id);
+    }
+
+    @Durable(onFailure = "gaveUp")
+    public void watched(String id) {
+        Script.run(id);
+    }
+
+    @Durable
+    public void gaveUp(String id, TaskFailure failure) {
+        Script.of(id).failure.complete(new IllegalStateException(failure.message()));
     }
 
     @Durable(attempts = 2, backoff = "10ms")

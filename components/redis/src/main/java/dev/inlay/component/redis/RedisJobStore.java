@@ -125,7 +125,7 @@ final class RedisJobStore implements JobStore {
 
     @Override
     public Mono<Boolean> create(Trigger first, boolean isDue, @Nullable Any data, boolean overwrite) {
-        String ofDue = JobKeys.isMethodTarget(first.target()) ? QueueNames.parked(first.target()) : "";
+        String ofDue = JobKeys.isMethodTarget(first.target()) ? QueueNames.parked(first.queueTarget()) : "";
         List<Object> arguments = new ArrayList<>(List.of(
                 first.key(),
                 JobEncoding.time(first.progress().due()),
@@ -219,18 +219,27 @@ final class RedisJobStore implements JobStore {
 
     @Override
     public Mono<List<String>> parkedTargets() {
-        return script.call("parkedTargets").map(reply -> {
-            List<String> targets = new ArrayList<>();
-            while (reply.hasNext()) {
-                targets.add(reply.text());
-            }
-            return targets;
-        });
+        return script.call("parkedTargets").map(RedisJobStore::texts);
+    }
+
+    @Override
+    public Mono<List<String>> parkedKeys(String methodTarget, String after, int limit) {
+        return script.call("parkedKeys", QueueNames.ofKeys(methodTarget), after, limit)
+                .map(RedisJobStore::texts);
+    }
+
+    private static List<String> texts(ScriptReply reply) {
+        List<String> texts = new ArrayList<>();
+        while (reply.hasNext()) {
+            texts.add(reply.text());
+        }
+        return texts;
     }
 
     @Override
     public Mono<Void> park(Trigger trigger) {
-        return script.call("park", trigger.key(), JobEncoding.identity(trigger), QueueNames.parked(trigger.target()))
+        return script.call(
+                        "park", trigger.key(), JobEncoding.identity(trigger), QueueNames.parked(trigger.queueTarget()))
                 .then();
     }
 
@@ -321,15 +330,17 @@ final class RedisJobStore implements JobStore {
 
     @Override
     public Mono<Backlog> backlog(String target, int limit) {
-        return script.call("count", QueueNames.parked(target)).map(reply -> {
-            long count = reply.number();
-            return new Backlog(Math.min(limit, count), count == 0 ? null : JobEncoding.time(reply.text()));
-        });
+        return script.call("count", QueueNames.parked(target), QueueNames.ofKeys(target))
+                .map(reply -> {
+                    long count = reply.number();
+                    return new Backlog(Math.min(limit, count), count == 0 ? null : JobEncoding.time(reply.text()));
+                });
     }
 
     @Override
     public Mono<Long> countParked(String target) {
-        return script.call("count", QueueNames.parked(target)).map(ScriptReply::number);
+        return script.call("count", QueueNames.parked(target), QueueNames.ofKeys(target))
+                .map(ScriptReply::number);
     }
 
     @Override

@@ -18,7 +18,7 @@ local END = '\255'
 local SCHEDULED, OWN, PARKED = 'scheduled', 'replica:' .. run, 'target:'
 -- What the queues of failed triggers begin with, also those of earlier releases (see QueueNames).
 local FAILED = 'fail'
-local PARKED_FOR_METHOD = 'replica:method:'
+local PARKED_FOR_METHOD, PARKED_FOR_KEY = 'replica:method:', 'waiting:'
 local PAGE, PAGE_BYTES = 250, 1024 * 1024
 
 -- Before Redis 5, a script must ask for this to write after reading the clock.
@@ -142,15 +142,16 @@ local function page(range, cursor, limit, visit)
   end
 end
 
--- The queues that have jobs and begin with a prefix. Reads one entry of each.
-local function queuesOf(prefix)
-  local found, from = {}, '[' .. prefix
-  while true do
+-- The queues that have jobs and begin with a prefix: all, or the first ones after a queue. Reads one entry of each.
+local function queuesOf(prefix, after, limit)
+  local found, from = {}, after and '(' .. after .. END .. END or '[' .. prefix
+  while #found ~= limit do
     local element = first(queues, from, '(' .. prefix .. END .. END, 1)[1]
     if not element then return found end
     found[#found + 1] = element:sub(1, element:find(END, 1, true) - 1)
     from = '(' .. found[#found] .. END .. END
   end
+  return found
 end
 
 local operations = {}
@@ -299,13 +300,30 @@ function operations.claimed(cursor) page(queued(OWN), cursor, PAGE, describer(0)
 function operations.parkedTargets()
   for _, queue in ipairs(queuesOf(PARKED)) do add(queue:sub(#PARKED + 1)) end
   for _, queue in ipairs(queuesOf(PARKED_FOR_METHOD)) do add(queue:sub(#PARKED_FOR_METHOD + 1)) end
+  local ofKey = queuesOf(PARKED_FOR_KEY, nil, 1)[1]
+  while ofKey do
+    local ofMethod = ofKey:match('^.*#')
+    add(ofMethod:sub(#PARKED_FOR_KEY + 1) .. '*')
+    ofKey = queuesOf(PARKED_FOR_KEY, ofMethod, 1)[1]
+  end
 end
 
--- The result ends with the time of the first one, or ''.
-function operations.count(queue)
-  local range = queued(queue)
-  add(redis.call('ZLEXCOUNT', queues, range.from, range.to))
-  add((first(queues, range.from, range.to, 1)[1] or ''):sub(#queue + 2, #queue + 17))
+function operations.parkedKeys(prefix, after, limit)
+  for _, queue in ipairs(queuesOf(prefix, after ~= '' and prefix .. after or nil, tonumber(limit))) do add(queue:sub(#prefix + 1)) end
+end
+
+-- Of a queue, and of those with a prefix. The result ends with the earliest time among the first entries, or ''.
+function operations.count(queue, prefix)
+  local count, oldest = 0, ''
+  for range, limit in pairs({[queued(queue)] = 1, [named(prefix)] = PAGE}) do
+    count = count + redis.call('ZLEXCOUNT', queues, range.from, range.to)
+    for _, element in ipairs(first(queues, range.from, range.to, limit)) do
+      local split = element:find(END, 1, true)
+      local at = element:sub(split + 1, split + 16)
+      if oldest == '' or at < oldest then oldest = at end
+    end
+  end
+  add(count, oldest)
 end
 
 function operations.park(key, identity, queue)

@@ -169,7 +169,7 @@ public final class InMemoryJobs {
                 if (!overwrite && rows.containsKey(first.key())) {
                     return false;
                 }
-                String ofDue = JobKeys.isMethodTarget(first.target()) ? TARGET + first.target() : own();
+                String ofDue = JobKeys.isMethodTarget(first.target()) ? TARGET + first.queueTarget() : own();
                 rows.put(
                         first.key(),
                         new Row(
@@ -286,7 +286,22 @@ public final class InMemoryJobs {
                     .map(Row::queue)
                     .filter(queue -> queue.startsWith(TARGET))
                     .map(queue -> queue.substring(TARGET.length()))
+                    .map(target ->
+                            JobKeys.isKeyTarget(target) ? JobKeys.anyKeyTarget(JobKeys.withoutKey(target)) : target)
                     .distinct()
+                    .toList());
+        }
+
+        @Override
+        public Mono<List<String>> parkedKeys(String methodTarget, String after, int limit) {
+            String prefix = TARGET + JobKeys.keyTarget(methodTarget, "");
+            return call(() -> rows.values().stream()
+                    .map(Row::queue)
+                    .filter(queue -> queue.startsWith(prefix) && queue.compareTo(prefix + after) > 0)
+                    .map(queue -> queue.substring(prefix.length()))
+                    .distinct()
+                    .sorted()
+                    .limit(limit)
                     .toList());
         }
 
@@ -304,7 +319,7 @@ public final class InMemoryJobs {
         @Override
         public Mono<Void> park(Trigger trigger) {
             return run(() ->
-                    claimed(trigger).ifPresent(row -> rows.put(trigger.key(), row.in(TARGET + trigger.target()))));
+                    claimed(trigger).ifPresent(row -> rows.put(trigger.key(), row.in(TARGET + trigger.queueTarget()))));
         }
 
         @Override
@@ -366,7 +381,7 @@ public final class InMemoryJobs {
         public Mono<Backlog> backlog(String target, int limit) {
             return call(() -> {
                 List<Instant> due = rows.values().stream()
-                        .filter(row -> row.queue().equals(TARGET + target))
+                        .filter(row -> JobKeys.withoutKey(row.queue()).equals(TARGET + target))
                         .map(Row::dueAt)
                         .sorted()
                         .limit(limit)
@@ -377,7 +392,7 @@ public final class InMemoryJobs {
 
         @Override
         public Mono<Long> countParked(String target) {
-            return call(() -> (long) queue(TARGET + target).size());
+            return backlog(target, Integer.MAX_VALUE).map(Backlog::count);
         }
 
         @Override

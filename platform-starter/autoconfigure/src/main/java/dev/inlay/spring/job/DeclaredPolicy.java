@@ -2,6 +2,7 @@ package dev.inlay.spring.job;
 
 import dev.inlay.internal.call.AnnotationReader;
 import dev.inlay.internal.delivery.Backoff;
+import dev.inlay.job.Durable;
 import dev.inlay.job.internal.run.JobPolicy;
 import dev.inlay.job.internal.store.RetentionRules;
 import dev.inlay.spring.internal.call.SpringAnnotations;
@@ -60,7 +61,8 @@ final class DeclaredPolicy {
                 duration("timeout"),
                 count("concurrency"),
                 rate.isEmpty() ? null : QueueSettings.of(null, null, rate).interval(),
-                attributes.getInt("priority"));
+                attributes.getInt("priority"),
+                attributes.getType() == Durable.class ? count("concurrencyPerKey") : 0);
     }
 
     private Backoff backoff(@Nullable Duration first, @Nullable Duration max) {

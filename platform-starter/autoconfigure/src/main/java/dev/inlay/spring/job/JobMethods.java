@@ -129,6 +129,9 @@ public final class JobMethods implements MethodKind<Job>, BeanFactoryAware {
         registry.setKeepsArguments(history.arguments());
         registry.setHistory(
                 new HistoryLimits(history.maxAge(), history.maxSize().toBytes()));
+        registry.ownKeys()
+                .setFollowed(Boolean.TRUE.equals(
+                        factory.getBean(InlayProperties.class).jobs().followOwnKey()));
         factory.getBeanProvider(StoredContext.class).ifAvailable(registry::setContext);
     }
 

@@ -110,6 +110,7 @@ final class JobRegistration {
                 throw method.invalid("cannot be scheduled: " + ErrorMessages.of(e));
             }
         }
+        FailureMethods.register(targets, registry);
         ProxyRecorder recorder = new ProxyRecorder(targets, new TargetChoice(injected, isStrict), absent);
         targets.stream()
                 .filter(target -> target.definition().jobs().isEmpty())

@@ -42,6 +42,11 @@ record ConnectionJobs(CallerConnection given, JobChanges changes, TaskOutbox out
     }
 
     @Override
+    public <T> Mono<T> await(Mono<T> read) {
+        return keepTransaction(read.flux()).singleOrEmpty();
+    }
+
+    @Override
     public Mono<Boolean> offer(String topic, Supplier<PublishRequest> change) {
         return given.use(Mono.defer(() -> {
                     PublishRequest stored = isOrdered ? JobChangeGroups.orderedByJob(change.get()) : change.get();

@@ -82,6 +82,11 @@ final class TaskTransactions implements TaskSink.Source, DatabaseService {
         }
 
         @Override
+        public <T> Mono<T> await(Mono<T> read) {
+            return caller.await(read);
+        }
+
+        @Override
         public boolean staysOnThread() {
             return caller.database() instanceof JdbcDatabase;
         }

@@ -76,7 +76,8 @@ public final class Dispatcher {
             return delivery;
         }
 
-        @Nullable Delivery end(long deliveryId) {
+        @Nullable
+        Delivery end(long deliveryId) {
             Delivery delivery = running.remove(deliveryId);
             if (delivery != null) {
                 runningByTarget.merge(delivery.trigger().target(), -1, Integer::sum);
@@ -353,6 +354,12 @@ public final class Dispatcher {
     /** Whether a trigger waits for a limit or a throttle. */
     boolean hasWaiting() {
         return targets.values().stream().anyMatch(target -> target.queue.hasWaiting());
+    }
+
+    /** How many of the triggers of a target that wait or run here have each concurrency key. */
+    Map<String, Integer> claimedByKey(String name) {
+        Target target = targets.get(name);
+        return target == null ? Map.of() : target.queue.sizeByKey();
     }
 
     /** The triggers that wait or run here. */

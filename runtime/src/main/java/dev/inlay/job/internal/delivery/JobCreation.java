@@ -3,6 +3,7 @@ package dev.inlay.job.internal.delivery;
 import dev.inlay.app.JobMessages;
 import dev.inlay.app.internal.FailurePolicyMessages;
 import dev.inlay.internal.schedule.NextAttempt;
+import dev.inlay.job.internal.run.TaskData;
 import dev.inlay.job.internal.store.JobStore;
 import dev.inlay.job.internal.trigger.JobKeys;
 import dev.inlay.job.internal.trigger.JobTimes;
@@ -68,7 +69,7 @@ public record JobCreation(JobStore store, TriggerLoop triggers, JobTimes times, 
         }
         NamedJob definition = NamedJob.newBuilder()
                 .setName(request.getName())
-                .setMetadata(request.getMetadata())
+                .setMetadata(TaskData.definedBy(job.getData().getTypeUrl(), request.getMetadata()))
                 .setJob(withoutData)
                 .build();
         if (definition.getSerializedSize() > MAX_DEFINITION) {

@@ -10,12 +10,18 @@ import java.util.Objects;
  * @param isDurable whether it has {@code @Durable} instead of {@code @Job}
  * @param capacity how many the instance runs at a time; 0 if it leaves them to other instances
  * @param concurrency the limit for all instances together; 0 for none
+ * @param concurrencyPerKey the same for the tasks with one concurrency key; 0 for the default of one
  */
-public record MethodOffer(String name, List<String> jobs, boolean isDurable, int capacity, int concurrency) {
+public record MethodOffer(
+        String name, List<String> jobs, boolean isDurable, int capacity, int concurrency, int concurrencyPerKey) {
 
     public MethodOffer {
         Objects.requireNonNull(name);
         jobs = List.copyOf(jobs);
+    }
+
+    public MethodOffer(String name, List<String> jobs, boolean isDurable, int capacity, int concurrency) {
+        this(name, jobs, isDurable, capacity, concurrency, 0);
     }
 
     /** A scheduler that gives each method a queue of its own. */

@@ -16,12 +16,27 @@ final class MethodQueue {
     private static final int MAX_PREFETCH = 256;
 
     private final Deque<Long> recentEnds = new ArrayDeque<>();
+    private final Backlog withoutKeys = new Backlog();
+    private final Backlog withKeys = new Backlog();
     private boolean isOffered;
     private int capacity;
     private int concurrency;
+    private int concurrencyPerKey = 1;
     private int claiming;
-    private boolean hasBacklog;
-    private boolean hasGrownDuringClaim;
+
+    /** That of the latest claim. */
+    private Backlog source = withKeys;
+
+    private static final class Backlog {
+
+        private boolean mayExist;
+        private boolean hasGrownDuringClaim;
+
+        void grew() {
+            mayExist = true;
+            hasGrownDuringClaim = true;
+        }
+    }
 
     /** @param offers one for each connected instance that has the method. Of different limits, the lowest applies */
     void setOffers(List<MethodOffer> offers) {
@@ -35,6 +50,10 @@ final class MethodQueue {
                     .filter(limit -> limit > 0)
                     .min()
                     .orElse(0);
+            concurrencyPerKey = offers.stream()
+                    .mapToInt(offer -> Math.max(1, offer.concurrencyPerKey()))
+                    .min()
+                    .orElseThrow();
         }
     }
 
@@ -45,6 +64,10 @@ final class MethodQueue {
     /** The limit for all replicas together; 0 for none. */
     int concurrency() {
         return concurrency;
+    }
+
+    int concurrencyPerKey() {
+        return concurrencyPerKey;
     }
 
     int capacity() {
@@ -58,21 +81,33 @@ final class MethodQueue {
 
     /** Whether jobs may be waiting in the store. */
     boolean hasBacklog() {
-        return hasBacklog;
+        return withoutKeys.mayExist || withKeys.mayExist;
     }
 
     void backlogGrew() {
-        hasBacklog = true;
-        hasGrownDuringClaim = true;
+        withoutKeys.grew();
     }
 
+    /** A task with a concurrency key was parked, or a key has become free. */
+    void keysChanged() {
+        withKeys.grew();
+    }
+
+    /** Tasks with and without a concurrency key take turns, so that neither kind delays the other. */
     void claimBegan(int limit) {
+        boolean isTurnOfKeys = !withoutKeys.mayExist || !claimsByKey();
+        source = withKeys.mayExist && isTurnOfKeys ? withKeys : withoutKeys;
+        source.hasGrownDuringClaim = false;
         claiming = limit;
-        hasGrownDuringClaim = false;
+    }
+
+    /** Whether the latest claim is for the tasks with a concurrency key. */
+    boolean claimsByKey() {
+        return source.equals(withKeys);
     }
 
     void claimEnded(int count) {
-        hasBacklog = hasGrownDuringClaim || count == claiming;
+        source.mayExist = source.hasGrownDuringClaim || count == claiming;
         claiming = 0;
     }
 

@@ -108,12 +108,32 @@ final class MethodQueues {
         return dispatcher.claimed(target) + queue.claiming();
     }
 
-    void backlogGrew(String target) {
+    /** @param parkedFor the target of a method, or of one of its concurrency keys */
+    void backlogGrew(String parkedFor) {
+        String target = JobKeys.withoutKey(parkedFor);
         MethodQueue queue = queues.get(target);
-        if (queue != null) {
-            queue.backlogGrew();
-            refill(target);
+        if (queue == null) {
+            return;
         }
+        if (JobKeys.isKeyTarget(parkedFor)) {
+            queue.keysChanged();
+        } else {
+            queue.backlogGrew();
+        }
+        refill(target);
+    }
+
+    /** A claimed trigger has left this replica, so the next task with its concurrency key may start. */
+    void left(Trigger trigger) {
+        if (trigger.isLimitedByKey()) {
+            backlogGrew(trigger.queueTarget());
+        }
+    }
+
+    /** The limit for each concurrency key if the claim that has begun is for tasks with one, and otherwise 0. */
+    int limitPerKeyOfClaim(String target) {
+        MethodQueue queue = queues.get(target);
+        return queue != null && queue.claimsByKey() ? queue.concurrencyPerKey() : 0;
     }
 
     /** Returns how many triggers to claim. Unless that is 0, {@link #endClaim} must follow. */

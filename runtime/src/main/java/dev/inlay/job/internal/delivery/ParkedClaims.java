@@ -18,6 +18,7 @@ final class ParkedClaims {
     private final ClaimAlarm alarm;
     private final LoopThread thread;
     private final MethodQueues methods;
+    private final ConcurrencyKeys keys;
     private final RemovedMethods removed;
     private final BiConsumer<List<Trigger>, String> dispatch;
     private final Set<String> rerouted = new HashSet<>();
@@ -33,9 +34,11 @@ final class ParkedClaims {
             ClaimAlarm alarm,
             LoopThread thread,
             MethodQueues methods,
+            ConcurrencyKeys keys,
             RemovedMethods removed,
             BiConsumer<List<Trigger>, String> dispatch) {
         this.methods = methods;
+        this.keys = keys;
         this.removed = removed;
         this.store = store;
         this.dispatcher = dispatcher;
@@ -65,10 +68,16 @@ final class ParkedClaims {
 
     private void polled(List<String> found) {
         found.forEach(this::claimIfAccepted);
-        removed.check(found.stream().filter(JobKeys::isMethodTarget).toList(), target -> {
-            rerouted.add(target);
-            claim(target);
-        });
+        removed.check(
+                found.stream()
+                        .filter(JobKeys::isMethodTarget)
+                        .map(JobKeys::withoutKey)
+                        .distinct()
+                        .toList(),
+                target -> {
+                    rerouted.add(target);
+                    claim(target);
+                });
     }
 
     void claimIfAccepted(String target) {
@@ -91,7 +100,10 @@ final class ParkedClaims {
             targets.remove(target);
             boolean isMetered = JobKeys.isMethodTarget(target) && !rerouted.remove(target);
             int limit = isMetered ? methods.beginClaim(target) : DueClaims.BATCH;
-            if (limit > 0) {
+            int limitPerKey = isMetered && limit > 0 ? methods.limitPerKeyOfClaim(target) : 0;
+            if (limitPerKey > 0) {
+                claimByKey(target, limit, limitPerKey);
+            } else if (limit > 0) {
                 claimBatch(target, limit, isMetered);
             }
         }
@@ -110,13 +122,34 @@ final class ParkedClaims {
             } else if (triggers.size() == limit && dispatcher.accepts(target)) {
                 targets.add(target);
             }
-            isClaiming = false;
-            if (lostClaims.isSearchDue()) {
-                // Under a lasting backlog, one claim follows the other and would leave no turn to the search.
-                lostClaims.suspect();
-                alarm.wakeNow();
-            }
-            claimNext();
+            claimEnded();
         });
+    }
+
+    private void claimByKey(String target, int limit, int limitPerKey) {
+        isClaiming = true;
+        // After a failure, the claims for some of the keys may have succeeded.
+        thread.read(keys.claim(target, limit, limitPerKey).doOnError(error -> lostClaims.suspect()), claimed -> {
+            methods.endClaim(target, claimed.triggers().size());
+            String anyKey = JobKeys.anyKeyTarget(target);
+            dispatch.accept(claimed.triggers(), keys.isValid(claimed) ? anyKey : "");
+            keys.claimEnded(target, claimed);
+            if (claimed.mayHaveMore()) {
+                methods.backlogGrew(anyKey);
+            } else {
+                methods.refill(target);
+            }
+            claimEnded();
+        });
+    }
+
+    private void claimEnded() {
+        isClaiming = false;
+        if (lostClaims.isSearchDue()) {
+            // Under a lasting backlog, one claim follows the other and would leave no turn to the search.
+            lostClaims.suspect();
+            alarm.wakeNow();
+        }
+        claimNext();
     }
 }

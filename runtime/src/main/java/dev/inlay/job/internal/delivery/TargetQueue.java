@@ -68,7 +68,8 @@ final class TargetQueue {
     }
 
     /** Removes the oldest trigger that may run, which then counts as running. Null if there is none. */
-    @Nullable Trigger start() {
+    @Nullable
+    Trigger start() {
         if (running >= limit || waiting == 0) {
             return null;
         }
@@ -150,6 +151,18 @@ final class TargetQueue {
     /** The memory of the triggers that wait or run. */
     long bytes() {
         return bytes;
+    }
+
+    /** How many triggers wait or run with each concurrency key. */
+    Map<String, Integer> sizeByKey() {
+        Map<String, Integer> sizes = new HashMap<>();
+        lanes.forEach((key, lane) -> {
+            int size = lane.running + lane.waiting.size();
+            if (size > 0 && !key.isEmpty()) {
+                sizes.put(key, size);
+            }
+        });
+        return sizes;
     }
 
     /** How many triggers wait or run. */

@@ -47,6 +47,7 @@ public final class TriggerLoop {
     private final ClaimAlarm alarm;
     private final Pauses pauses;
     private final ConcurrencyPermits permits;
+    private final ConcurrencyKeys keys;
     private final MethodQueues methods;
     private final RemovedMethods removed;
     private final ParkedClaims parked;
@@ -84,9 +85,11 @@ public final class TriggerLoop {
         this.alarm = new ClaimAlarm(thread, time, this::claimDue);
         this.pauses = new Pauses(store, this::pausesChanged, time);
         this.permits = new ConcurrencyPermits(store, thread);
+        this.keys = new ConcurrencyKeys(store, dispatcher, time);
         this.methods = new MethodQueues(dispatcher, pauses, permits, time, this::claimParked);
         this.removed = new RemovedMethods(store, dispatcher, methods, thread, time);
-        this.parked = new ParkedClaims(store, dispatcher, lostClaims, alarm, thread, methods, removed, this::dispatch);
+        this.parked =
+                new ParkedClaims(store, dispatcher, lostClaims, alarm, thread, methods, keys, removed, this::dispatch);
         this.due = new DueClaims(
                 store, dispatcher, lostClaims, parked, alarm, thread, time, claimed -> dispatch(claimed, ""));
         this.outboxes = new Outboxes(store, dispatcher, thread, sentBytes, this::drop);
@@ -188,7 +191,7 @@ public final class TriggerLoop {
             boolean isDue = !at.isAfter(time.now());
             if (isDue && JobKeys.isMethodTarget(routed.target())) {
                 return store.create(routed, true, data, overwrite).doOnNext(created -> {
-                    wakeFor(routed.target());
+                    wakeFor(routed.queueTarget());
                     if (store.isLocal()) {
                         // No poll would notice that nobody runs it.
                         thread.execute(() -> removed.parking(routed, false));
@@ -242,6 +245,7 @@ public final class TriggerLoop {
         thread.execute(() -> {
             permits.registered(own, all);
             names.registered(own, all);
+            keys.registered(own, all);
             removed.setReplicas(all.size());
             methods.refillAll();
         });
@@ -263,6 +267,7 @@ public final class TriggerLoop {
             dispatcher.forgetTriggers();
             permits.forget();
             names.forget();
+            keys.forget();
         });
     }
 
@@ -304,6 +309,7 @@ public final class TriggerLoop {
     private void drop(Delivery unsent) {
         apply(dispatcher.drop(unsent));
         names.ended(unsent);
+        methods.left(unsent.trigger());
         methods.refill(unsent.trigger().target());
     }
 
@@ -329,11 +335,12 @@ public final class TriggerLoop {
         for (Trigger each : claimed) {
             Trigger trigger = methods.route(each);
             boolean hasMethod = JobKeys.isMethodTarget(trigger.target());
-            if (hasMethod && !methods.admits(trigger.target(), trigger.target().equals(parkedFor))) {
+            if (hasMethod && !admits(trigger, parkedFor)) {
                 removed.parking(trigger, !parkedFor.isEmpty());
                 effects.add(new Effect.Park(trigger));
             } else if (pauses.hasJob(trigger)) {
                 results.defer(trigger, pauses.recheckTime(time.now()));
+                thread.execute(() -> methods.left(trigger));
             } else if (hasMethod) {
                 effects.addAll(dispatcher.trigger(List.of(trigger)));
             } else {
@@ -342,6 +349,14 @@ public final class TriggerLoop {
         }
         effects.addAll(dispatcher.trigger(withoutMethod));
         apply(effects);
+    }
+
+    /** A task with a concurrency key must come from the claim that has reserved its key. */
+    private boolean admits(Trigger trigger, String parkedFor) {
+        String target = trigger.target();
+        return trigger.isLimitedByKey()
+                ? parkedFor.equals(JobKeys.anyKeyTarget(target)) && methods.admits(target, true)
+                : methods.admits(target, target.equals(parkedFor));
     }
 
     private void apply(List<Effect> effects) {
@@ -354,14 +369,19 @@ public final class TriggerLoop {
             } else if (effect instanceof Effect.Finish finish) {
                 results.finish(finish.delivery(), finish.outcome());
                 names.ended(finish.delivery());
+                methods.left(finish.delivery().trigger());
                 methods.runEnded(finish.delivery().trigger().target(), finish.outcome());
             } else if (effect instanceof Effect.Park park) {
                 // An application may connect during the write.
                 results.park(
                         park.trigger(),
-                        () -> parked.claimIfAccepted(park.trigger().target()));
+                        () -> parked.claimIfAccepted(park.trigger().queueTarget()));
             } else if (effect instanceof Effect.ClaimParked claim) {
                 methods.backlogGrew(claim.target());
+                if (store.isLocal()) {
+                    // No poll would find the tasks with a concurrency key.
+                    methods.backlogGrew(JobKeys.anyKeyTarget(claim.target()));
+                }
                 parked.claim(claim.target());
             } else if (effect instanceof Effect.Throttled throttled) {
                 listener.throttled(throttled.target(), throttled.concurrencyKey());

@@ -85,6 +85,12 @@ public final class ActiveRun implements JobContext {
         return run == null ? TriggerClaim.PERMANENT : run.claim;
     }
 
+    /** That of the job which this thread runs; null if there is none. */
+    static @Nullable String currentName() {
+        ActiveRun run = CURRENT.get();
+        return run == null ? null : run.name();
+    }
+
     /** Makes this the {@linkplain #current current} run of the thread. */
     AutoCloseable enter() {
         ActiveRun outer = CURRENT.get();
@@ -138,7 +144,8 @@ public final class ActiveRun implements JobContext {
     }
 
     /** Null if the scheduler keeps no runs. */
-    @Nullable String triggerId() {
+    @Nullable
+    String triggerId() {
         return attempt == null ? null : attempt.triggerId();
     }
 
@@ -235,7 +242,8 @@ public final class ActiveRun implements JobContext {
     }
 
     /** Null unless it has started. While it runs, it has no duration, so that it changes only with its progress and its log. */
-    @Nullable JobRun snapshot(String instance, long maxLogSize) {
+    @Nullable
+    JobRun snapshot(String instance, long maxLogSize) {
         Instant start = started;
         JobRun.State current = state;
         if (start == null) {

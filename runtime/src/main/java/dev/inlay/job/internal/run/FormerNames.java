@@ -71,7 +71,8 @@ final class FormerNames {
                         name.equals(offer.name()) ? allJobs : List.of(),
                         offer.isDurable(),
                         offer.capacity(),
-                        offer.concurrency()));
+                        offer.concurrency(),
+                        offer.concurrencyPerKey()));
     }
 
     private static Stream<String> formerOf(Map<String, String> names, String current) {

@@ -15,6 +15,7 @@ import org.jspecify.annotations.Nullable;
  * @param attempts 0 leaves the retries to the failure policy of each job
  * @param concurrency 0 for no limit
  * @param startInterval the inverse of the rate; null for no limit
+ * @param concurrencyPerKey 0 if tasks need no concurrency key
  */
 public record JobPolicy(
         int attempts,
@@ -23,12 +24,24 @@ public record JobPolicy(
         @Nullable Duration timeout,
         int concurrency,
         @Nullable Duration startInterval,
-        int priority) {
+        int priority,
+        int concurrencyPerKey) {
 
     public static final int DEFAULT_ATTEMPTS = 20;
     public static final Backoff DEFAULT_BACKOFF = new Backoff(Duration.ofSeconds(10), Duration.ofHours(1), 2);
 
     private static final double JITTER = 0.2;
+
+    public JobPolicy(
+            int attempts,
+            Backoff backoff,
+            List<Class<? extends Throwable>> noRetryFor,
+            @Nullable Duration timeout,
+            int concurrency,
+            @Nullable Duration startInterval,
+            int priority) {
+        this(attempts, backoff, noRetryFor, timeout, concurrency, startInterval, priority, 0);
+    }
 
     /** Null if the failure policy of the job decides. */
     Outcome.@Nullable RetryDecision after(int attempt, Throwable failure) {
@@ -38,6 +51,12 @@ public record JobPolicy(
         return attempts == 0
                 ? null
                 : new Outcome.RetryDecision(attempt < attempts ? Jitter.shorten(backoff.after(attempt), JITTER) : null);
+    }
+
+    /** Whether no attempt follows this failed one. */
+    boolean isLast(int attempt, Throwable failure) {
+        Outcome.RetryDecision retry = after(attempt, failure);
+        return retry != null && retry.delay() == null;
     }
 
     /** The nearest failure policy, for a scheduler that does not let the method decide. */

@@ -56,6 +56,9 @@ public final class JobRegistry {
     private final List<Consumer<JobRun>> listeners = new CopyOnWriteArrayList<>();
     private final Disposable.Swap nextOffer = Disposables.swap();
     private final DeclaredRetention retention;
+    private final Map<String, FailureMethod> failureMethods = new ConcurrentHashMap<>();
+    private final OwnKeys ownKeys = new OwnKeys();
+    private final SchedulerSupport support;
     private volatile @Nullable TaskRecorder recorder;
     private volatile @Nullable StoredContext context;
     private volatile @Nullable HistoryLimits history;
@@ -71,6 +74,7 @@ public final class JobRegistry {
         this.scheduler = scheduler;
         this.time = time;
         this.retention = new DeclaredRetention(this, time);
+        this.support = new SchedulerSupport(this, scheduler, time);
     }
 
     /** Adds a method whose data are read without a check. */
@@ -83,6 +87,31 @@ public final class JobRegistry {
         methods.put(method.name(), runner);
         method.jobs().forEach(pattern -> handlers.putForPattern(pattern, new Handler(runner, null)));
         method.formerNames().forEach(former -> addFormerName(runner, former));
+    }
+
+    public void onFailure(String method, FailureMethod afterLastAttempt) {
+        failureMethods.put(method, afterLastAttempt);
+    }
+
+    @Nullable
+    FailureMethod failureMethodOf(String method) {
+        return failureMethods.get(method);
+    }
+
+    boolean hasFailureMethod(String task) {
+        return !failureMethods.isEmpty() && failureMethods.containsKey(methodNameOf(task));
+    }
+
+    public OwnKeys ownKeys() {
+        return ownKeys;
+    }
+
+    public SchedulerSupport support() {
+        return support;
+    }
+
+    JobScheduler scheduler() {
+        return scheduler;
     }
 
     private void addFormerName(MethodRunner runner, String former) {

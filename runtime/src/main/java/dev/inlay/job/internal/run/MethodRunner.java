@@ -87,7 +87,8 @@ public final class MethodRunner {
                 definition.jobs(),
                 definition.isDurable(),
                 capacity,
-                definition.policy().concurrency());
+                definition.policy().concurrency(),
+                definition.policy().concurrencyPerKey());
     }
 
     void reset() {
@@ -103,7 +104,7 @@ public final class MethodRunner {
 
     private Mono<Void> run(ActiveRun run, byte[] data, UnaryOperator<Mono<Void>> observed) {
         String trigger = run.triggerId();
-        Mono<Void> call = run.execute(observed.apply(Mono.defer(() -> invoke(run, data))));
+        Mono<Void> call = run.execute(observed.apply(OwnKeys.during(run, Mono.defer(() -> invoke(run, data)))));
         if (trigger == null) {
             warnOfOtherScheduler();
             // Dapr's scheduler would count a trigger that is handed back as a failed attempt.
@@ -111,8 +112,9 @@ public final class MethodRunner {
         }
         Mono<Void> check = checkAfterWait(
                 new TriggerRef(definition.name(), run.name(), trigger, run.job().isRetry()));
-        Mono<Boolean> attempt =
-                call.onErrorMap(failure -> withRetry(run, failure)).thenReturn(true);
+        Mono<Boolean> attempt = withFailureMethod(run, data, call)
+                .onErrorMap(failure -> withRetry(run, failure))
+                .thenReturn(true);
         Function<Mono<Boolean>, Mono<Boolean>> admitted = mayStart -> admit(inOrder(check, mayStart)
                 .onErrorMap(JobSchedulerException.class, UndeliveredException::new)
                 .flatMap(may -> may ? attempt : Mono.empty()));
@@ -181,8 +183,24 @@ public final class MethodRunner {
                                 failure)));
     }
 
+    private Mono<Void> withFailureMethod(ActiveRun run, byte[] data, Mono<Void> call) {
+        FailureMethod afterLast = registry.failureMethodOf(definition.name());
+        return afterLast == null
+                ? call
+                : call.onErrorResume(
+                        failure ->
+                                isFailedAttempt(failure) && definition.policy().isLast(run.attempt(), failure),
+                        failure -> afterLast
+                                .enqueue(registry, run, data, failure, time)
+                                .then(Mono.error(failure)));
+    }
+
+    private static boolean isFailedAttempt(Throwable failure) {
+        return !(failure instanceof OutcomeException || failure instanceof UndeliveredException);
+    }
+
     private Throwable withRetry(ActiveRun run, Throwable failure) {
-        if (failure instanceof OutcomeException || failure instanceof UndeliveredException) {
+        if (!isFailedAttempt(failure)) {
             return failure;
         }
         Outcome.RetryDecision retry = definition.policy().after(run.attempt(), failure);
@@ -192,9 +210,12 @@ public final class MethodRunner {
     }
 
     private void warnOfOtherScheduler() {
-        if ((definition.policy().needsOwnScheduler() || definition.runsAfter() == null) && !hasWarned.getAndSet(true)) {
+        boolean isAffected = definition.policy().needsOwnScheduler()
+                || definition.runsAfter() == null
+                || registry.failureMethodOf(definition.name()) != null;
+        if (isAffected && !hasWarned.getAndSet(true)) {
             LOG.warn(
-                    "The scheduler is Dapr's or that of an earlier release. For the job method '{}', it retries by the failure policy of each job, applies concurrency to each instance, and ignores noRetryFor, rate, inlay.jobs.include and inlay.jobs.exclude (cure: Inlay's scheduler, of this release or a later one)",
+                    "The scheduler is Dapr's or that of an earlier release. For the job method '{}', it retries by the failure policy of each job, applies concurrency to each instance, and ignores noRetryFor, onFailure, rate, inlay.jobs.include and inlay.jobs.exclude (cure: Inlay's scheduler, of this release or a later one)",
                     definition.name());
         }
     }

@@ -219,17 +219,14 @@ final class ClaimStatements {
 
     JobStore.Backlog backlog(Session session, String target, int limit) throws SQLException {
         String queue = QueueNames.parked(target);
-        return session.query(
-                        backlog,
-                        row -> {
-                            long found = row.require(0, Long.class);
-                            return new JobStore.Backlog(
-                                    found, found == 0 ? null : Micros.toInstant(row.require(1, Long.class)));
-                        },
-                        scope.stored(queue),
-                        floors.of(queue),
-                        limit)
+        return session.query(backlog, ClaimStatements::backlogOf, scope.stored(queue), floors.of(queue), limit)
                 .get(0);
+    }
+
+    /** Reads a count and a due time. */
+    static JobStore.Backlog backlogOf(Row row) {
+        long found = row.require(0, Long.class);
+        return new JobStore.Backlog(found, found == 0 ? null : Micros.toInstant(row.require(1, Long.class)));
     }
 
     long countParked(Session session, String target) throws SQLException {
@@ -254,7 +251,8 @@ final class ClaimStatements {
     Update park(Trigger trigger) {
         return new Update(
                 park,
-                () -> rows.inQueue(trigger, replicas.ownQueue(), scope.stored(QueueNames.parked(trigger.target()))));
+                () -> rows.inQueue(
+                        trigger, replicas.ownQueue(), scope.stored(QueueNames.parked(trigger.queueTarget()))));
     }
 
     /** @param next null deletes the job */

@@ -83,7 +83,7 @@ final class ConflictClauseDialect implements JobDialect {
         String next = "select min(queue) from " + jobs + " where queue > ";
         this.queues = "with recursive queues(queue) as (" + next + "? and queue < ? union all select (" + next
                 + "queues.queue and queue < ?) from queues where queues.queue is not null)"
-                + " select queue from queues where queue is not null";
+                + " select queue from queues where queue is not null limit ?";
         this.promote = PROMOTE.formatted(jobs, JobRows.ALL, StagedTasks.BATCH, StagedTasks.SUFFIX_LENGTH);
     }
 
@@ -180,8 +180,8 @@ final class ConflictClauseDialect implements JobDialect {
     }
 
     @Override
-    public List<String> queues(Session session, String after, String before) throws SQLException {
-        return session.query(queues, row -> row.require(0, String.class), after, before, before);
+    public List<String> queues(Session session, String after, String before, int limit) throws SQLException {
+        return session.query(queues, row -> row.require(0, String.class), after, before, before, limit);
     }
 
     @Override

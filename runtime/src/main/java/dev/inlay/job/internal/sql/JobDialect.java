@@ -73,7 +73,12 @@ interface JobDialect {
     void evict(Session session, Object... parameters) throws SQLException;
 
     /** The queues between two names that contain jobs. Reads one row of the index for each. */
-    List<String> queues(Session session, String after, String before) throws SQLException;
+    default List<String> queues(Session session, String after, String before) throws SQLException {
+        return queues(session, after, before, Integer.MAX_VALUE);
+    }
+
+    /** The first of them, in their order. */
+    List<String> queues(Session session, String after, String before, int limit) throws SQLException;
 
     /** A text that changes with a failover or a restart; empty for SQLite. Fails on a read-only server. */
     String writableServer(Session session) throws SQLException;

@@ -1,5 +1,6 @@
 package dev.inlay.job.internal.sql;
 
+import dev.inlay.job.internal.store.QueueNames;
 import java.util.HashMap;
 import java.util.Map;
 import reactor.core.publisher.Mono;
@@ -23,14 +24,19 @@ final class QueueFloors {
         return isActive;
     }
 
+    /** The queues of concurrency keys are too many for a survey. */
+    private boolean hasFloor(String queue) {
+        return isActive && !queue.startsWith(QueueNames.PARKED_FOR_KEY);
+    }
+
     /** In microseconds. The next survey includes the queue. */
     synchronized long of(String queue) {
-        return isActive ? floors.computeIfAbsent(queue, unknown -> NONE) : NONE;
+        return hasFloor(queue) ? floors.computeIfAbsent(queue, unknown -> NONE) : NONE;
     }
 
     /** To be called after the commit that has added a job to the queue, and before anybody is woken for it. */
     synchronized void lower(String queue, long due) {
-        if (isActive) {
+        if (hasFloor(queue)) {
             floors.put(queue, Math.min(of(queue), due));
             written.merge(queue, due, Math::min);
         }

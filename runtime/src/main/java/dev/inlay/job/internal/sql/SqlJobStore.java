@@ -26,6 +26,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -52,6 +53,7 @@ public class SqlJobStore implements JobStore {
     private final JobStatements jobs;
     private final ReplicaTable replicas;
     private final ClaimStatements claims;
+    private final KeyQueues keys;
     private final FailedRows failedRows;
     private final SqlJobListing listing;
     private final QueuedFailedTriggers failed;
@@ -92,6 +94,7 @@ public class SqlJobStore implements JobStore {
         this.jobs = new JobStatements(scope);
         this.replicas = new ReplicaTable(scope);
         this.claims = new ClaimStatements(scope, replicas, floors);
+        this.keys = new KeyQueues(scope, scope.dialect());
         this.survey = new QueueSurvey(scope, reads, replicas, floors);
         this.failedRows = new FailedRows(new JobRows(scope));
         this.staged = new StagedTasks(scope, writes, floors);
@@ -228,7 +231,7 @@ public class SqlJobStore implements JobStore {
     }
 
     private String queueOfDue(Trigger first) {
-        return JobKeys.isMethodTarget(first.target()) ? QueueNames.parked(first.target()) : replicas.ownQueue();
+        return JobKeys.isMethodTarget(first.target()) ? QueueNames.parked(first.queueTarget()) : replicas.ownQueue();
     }
 
     @Override
@@ -244,14 +247,16 @@ public class SqlJobStore implements JobStore {
 
     @Override
     public Mono<Backlog> backlog(String target, int limit) {
-        return database.read(session -> claims.backlog(session, target, limit))
+        return database.read(session ->
+                        claims.backlog(session, target, limit).plus(keys.backlog(session, target, limit), limit))
                 .onErrorMap(error -> new StoreException(error, false));
     }
 
     @Override
     public Mono<Long> countParked(String target) {
         // Not among the other reads, because a long count would delay the data of triggers.
-        return database.read(session -> claims.countParked(session, target))
+        return database.read(session -> claims.countParked(session, target)
+                        + keys.backlog(session, target, Integer.MAX_VALUE).count())
                 .onErrorMap(error -> new StoreException(error, false));
     }
 
@@ -303,14 +308,24 @@ public class SqlJobStore implements JobStore {
 
     @Override
     public Mono<List<String>> parkedTargets() {
-        return survey.poll().doOnNext(staged::recover).map(ClaimStatements::parkedTargets);
+        return survey.poll()
+                .doOnNext(staged::recover)
+                .map(ClaimStatements::parkedTargets)
+                .zipWhen(found -> reads.read(keys::targets), (found, ofKeys) -> Stream.concat(
+                                found.stream(), ofKeys.stream())
+                        .toList());
+    }
+
+    @Override
+    public Mono<List<String>> parkedKeys(String methodTarget, String after, int limit) {
+        return reads.read(session -> keys.keys(session, methodTarget, after, limit));
     }
 
     @Override
     public Mono<Void> park(Trigger trigger) {
         return floors.lowerAfter(
                         writes.update(claims.park(trigger)),
-                        QueueNames.parked(trigger.target()),
+                        QueueNames.parked(trigger.queueTarget()),
                         Micros.of(trigger.progress().due()))
                 .then();
     }

@@ -1,13 +1,18 @@
 package dev.inlay.job.internal.sql;
 
 import dev.inlay.error.ErrorMessages;
+import dev.inlay.job.OnDuplicate;
+import dev.inlay.job.internal.trigger.Micros;
 import dev.inlay.job.internal.trigger.TaskNames;
 import dev.inlay.job.internal.trigger.Trigger;
+import java.time.Instant;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.BiConsumer;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import reactor.core.publisher.Mono;
@@ -31,6 +36,7 @@ final class StagedTasks {
     private final JobWriter writes;
     private final QueueFloors floors;
     private final JobDialect dialect;
+    private final StagedChoices choices;
     private final Set<String> recovering = ConcurrentHashMap.newKeySet();
     private final Map<String, Promotion> waiting = new ConcurrentHashMap<>();
     private final Set<Promotion> running = ConcurrentHashMap.newKeySet();
@@ -40,54 +46,87 @@ final class StagedTasks {
         this.writes = writes;
         this.floors = floors;
         this.dialect = scope.dialect();
+        this.choices = new StagedChoices(scope);
     }
 
     static String keyOf(Trigger task) {
         return task.key() + "#" + HexFormat.of().toHexDigits(task.generation());
     }
 
-    /** Gives the committed tasks for a queue their keys, and drops the duplicates. After a failure, the next poll does so. */
-    void promote(String queue, Runnable afterwards) {
-        Promotion next = waiting.computeIfAbsent(queue, absent -> {
-            Promotion created = new Promotion(queue);
-            running.add(created);
-            return created;
-        });
-        next.end.doOnTerminate(afterwards).subscribe();
+    /** The inverse of {@link #keyOf}, for a trigger that was read from a staged row. */
+    static String finalKeyOf(Trigger staged) {
+        return staged.key().substring(0, staged.key().length() - SUFFIX_LENGTH);
+    }
+
+    /**
+     * Gives the committed tasks of a staged queue their keys, and decides on the duplicates. After a failure, the next poll does so.
+     *
+     * @param created of the caller's first task. {@link StagedChoices} begin there, so that they do not wait for the burst of another caller
+     * @param grown gets each queue that {@link StagedChoices} have added to, with the earliest due time
+     */
+    Mono<Void> promote(String staged, long created, BiConsumer<String, Instant> grown) {
+        return Objects.requireNonNull(waiting.compute(staged, (same, present) -> {
+                    Promotion next = present == null ? new Promotion(staged, grown) : present;
+                    next.created = Math.min(next.created, created);
+                    running.add(next);
+                    return next;
+                }))
+                .end;
     }
 
     /** Serves all commits that precede its first statement. */
     private final class Promotion {
 
+        private final String staged;
         private final Mono<Void> end;
+        private volatile long created = Long.MAX_VALUE;
         private volatile long floor = QueueFloors.NONE;
 
-        Promotion(String queue) {
-            Mono<Long> batch = dialect.promote(writes, () -> {
-                waiting.remove(queue, this);
-                floor = floors.of(QUEUE + queue);
-                return new JobDialect.Promotion(scope.stored(QUEUE + queue), floor, scope.stored(queue));
-            });
-            this.end = batch.doOnTerminate(() -> floors.lower(queue, floor))
-                    .repeat()
-                    .takeUntil(moved -> moved < BATCH)
+        Promotion(String staged, BiConsumer<String, Instant> grown) {
+            this.staged = staged;
+            OnDuplicate choice = StagedChoices.choiceOf(staged);
+            Mono<Boolean> batch = choice == null ? dropDuplicates() : decide(choice, grown);
+            this.end = batch.repeat()
+                    .takeUntil(hasMore -> !hasMore)
                     .then()
                     .doOnError(error -> LOG.warn(
                             "Committed tasks with a key have to wait for the database: {}", ErrorMessages.of(error)))
                     .onErrorComplete()
                     .doOnTerminate(() -> {
-                        waiting.remove(queue, this);
+                        waiting.remove(staged, this);
                         running.remove(this);
                     })
                     .cache();
+        }
+
+        private long begin() {
+            waiting.remove(staged, this);
+            floor = floors.of(staged);
+            return floor;
+        }
+
+        private Mono<Boolean> dropDuplicates() {
+            String queue = staged.substring(QUEUE.length());
+            return dialect.promote(
+                            writes, () -> new JobDialect.Promotion(scope.stored(staged), begin(), scope.stored(queue)))
+                    .doOnTerminate(() -> floors.lower(queue, floor))
+                    .map(moved -> moved == BATCH);
+        }
+
+        private Mono<Boolean> decide(OnDuplicate choice, BiConsumer<String, Instant> grown) {
+            return writes.transaction(session -> choices.promote(session, choice, Math.max(begin(), created)))
+                    .doOnNext(batch -> batch.grown().forEach(grown))
+                    .map(StagedChoices.Batch::hasMore);
         }
     }
 
     /** @param queues those that have jobs */
     void recover(List<String> queues) {
         for (String queue : queues) {
-            if (queue.startsWith(QUEUE) && recovering.add(queue)) {
-                promote(queue.substring(QUEUE.length()), () -> recovering.remove(queue));
+            if ((queue.startsWith(QUEUE) || StagedChoices.choiceOf(queue) != null) && recovering.add(queue)) {
+                promote(queue, QueueFloors.NONE, (grown, due) -> floors.lower(grown, Micros.of(due)))
+                        .doOnTerminate(() -> recovering.remove(queue))
+                        .subscribe();
             }
         }
     }

@@ -1,7 +1,9 @@
 package dev.inlay.job.internal.sql;
 
 import com.google.protobuf.Any;
+import dev.inlay.job.OnDuplicate;
 import dev.inlay.job.internal.TaskTable;
+import dev.inlay.job.internal.run.TaskData;
 import dev.inlay.job.internal.store.QueueNames;
 import dev.inlay.job.internal.trigger.JobKeys;
 import dev.inlay.job.internal.trigger.Micros;
@@ -13,6 +15,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.function.BiConsumer;
+import org.jspecify.annotations.Nullable;
 import reactor.core.publisher.Mono;
 
 /** Inserts tasks into the table of jobs, with one statement in a transaction of the application. Thread-safe. */
@@ -28,16 +31,37 @@ public final class TaskInserts {
     public record NewTask(Trigger first, Any data) {
 
         private Destination destination() {
-            String name = first.job().getName();
-            String queue = first.progress().due().isAfter(first.progress().created())
-                    ? QueueNames.SCHEDULED
-                    : QueueNames.parked(
-                            JobKeys.methodTarget(first.target(), Objects.requireNonNull(TaskNames.methodOf(name))));
-            return new Destination(queue, TaskNames.hasKey(name));
+            String queue = queueOf(first);
+            if (!TaskNames.hasKey(first.name())) {
+                return new Destination(queue, null);
+            }
+            OnDuplicate choice = TaskData.onDuplicateOf(data.getTypeUrl());
+            boolean isPlain = choice == OnDuplicate.DROP && !queue.startsWith(QueueNames.PARKED_FOR_KEY);
+            return new Destination(queue, isPlain ? StagedTasks.QUEUE + queue : StagedChoices.queueOf(choice));
         }
     }
 
-    private record Destination(String queue, boolean isStaged) {}
+    /** @param staged the queue until after the commit; null if that is the final one */
+    private record Destination(String queue, @Nullable String staged) {
+
+        /** Stands for those of all concurrency keys of the method. */
+        Destination forAnyKey() {
+            return queue.startsWith(QueueNames.PARKED_FOR_KEY)
+                    ? new Destination(
+                            QueueNames.parked(JobKeys.anyKeyTarget(JobKeys.withoutKey(QueueNames.targetOf(queue)))),
+                            staged)
+                    : this;
+        }
+    }
+
+    /** The first queue of a task that has the target of its application. */
+    static String queueOf(Trigger first) {
+        if (first.progress().due().isAfter(first.progress().created())) {
+            return QueueNames.SCHEDULED;
+        }
+        String method = JobKeys.methodTarget(first.target(), Objects.requireNonNull(TaskNames.methodOf(first.name())));
+        return QueueNames.parked(first.withTarget(method).queueTarget());
+    }
 
     TaskInserts(JobScope scope, TableAccess access, StagedTasks staged, QueueFloors floors) {
         this.scope = scope;
@@ -71,14 +95,15 @@ public final class TaskInserts {
     private Object[] row(NewTask task) {
         Trigger first = task.first();
         Destination to = task.destination();
+        String stagedQueue = to.staged();
         long due = Micros.of(first.progress().due());
         long created = Micros.of(first.progress().created());
         dialect.checkKey(scope.stored(first.key()));
         return new Object[] {
-            scope.stored(to.isStaged() ? StagedTasks.keyOf(first) : first.key()),
+            scope.stored(stagedQueue != null ? StagedTasks.keyOf(first) : first.key()),
             first.generation(),
-            scope.stored(to.isStaged() ? StagedTasks.QUEUE + to.queue() : to.queue()),
-            to.isStaged() ? created : due,
+            scope.stored(stagedQueue != null ? stagedQueue : to.queue()),
+            stagedQueue != null ? created : due,
             due,
             created,
             first.job().toByteArray(),
@@ -90,21 +115,26 @@ public final class TaskInserts {
     private Runnable afterCommit(List<NewTask> tasks, BiConsumer<String, Instant> wake) {
         Map<Destination, Instant> earliest = new LinkedHashMap<>();
         tasks.forEach(task -> earliest.merge(
-                task.destination(), task.first().progress().due(), (one, other) -> one.isBefore(other) ? one : other));
+                task.destination().forAnyKey(),
+                task.first().progress().due(),
+                (one, other) -> one.isBefore(other) ? one : other));
         long created = tasks.stream()
                 .mapToLong(task -> Micros.of(task.first().progress().created()))
                 .min()
                 .orElse(QueueFloors.NONE);
+        BiConsumer<String, Instant> announce = (queue, due) -> {
+            floors.lower(queue, Micros.of(due));
+            wake.accept(queue, due);
+        };
         return () -> earliest.forEach((to, due) -> {
-            Runnable announce = () -> {
-                floors.lower(to.queue(), Micros.of(due));
-                wake.accept(to.queue(), due);
-            };
-            if (to.isStaged()) {
-                floors.lower(StagedTasks.QUEUE + to.queue(), created);
-                staged.promote(to.queue(), announce);
+            String stagedQueue = to.staged();
+            if (stagedQueue == null) {
+                announce.accept(to.queue(), due);
             } else {
-                announce.run();
+                floors.lower(stagedQueue, created);
+                staged.promote(stagedQueue, created, announce)
+                        .doOnTerminate(() -> announce.accept(to.queue(), due))
+                        .subscribe();
             }
         });
     }

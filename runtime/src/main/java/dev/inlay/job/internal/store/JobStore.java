@@ -3,6 +3,7 @@ package dev.inlay.job.internal.store;
 import com.google.protobuf.Any;
 import dev.inlay.internal.schedule.NextAttempt;
 import dev.inlay.job.internal.TaskTable;
+import dev.inlay.job.internal.trigger.JobKeys;
 import dev.inlay.job.internal.trigger.Trigger;
 import dev.inlay.protocol.internal.scheduler.NamedJob;
 import java.time.Instant;
@@ -127,10 +128,17 @@ public interface JobStore {
     /** Claims parked triggers of a target, oldest first. */
     Mono<List<Trigger>> claimParked(String target, int limit);
 
-    /** The targets of parked triggers. */
+    /** The targets of parked triggers. Those of the concurrency keys of a method count as one, {@link JobKeys#anyKeyTarget}. */
     Mono<List<String>> parkedTargets();
 
-    /** Returns a claimed trigger until it is claimed for its target. */
+    /**
+     * The first concurrency keys for which tasks of a method are parked, in their order. The cost does not grow with the number of tasks.
+     *
+     * @param after only greater keys; no characters for all
+     */
+    Mono<List<String>> parkedKeys(String methodTarget, String after, int limit);
+
+    /** Returns a claimed trigger until it is claimed for its {@linkplain Trigger#queueTarget target}. */
     Mono<Void> park(Trigger trigger);
 
     /**
@@ -162,15 +170,21 @@ public interface JobStore {
     /** Gives a scheduled job another due time. Returns false if it is in another queue by now, or has made progress. */
     Mono<Boolean> reschedule(Trigger trigger, Instant due);
 
-    /** How many triggers are parked for a target. */
+    /** How many triggers are parked for a target, and for its concurrency keys. */
     Mono<Long> countParked(String target);
 
     /**
-     * The triggers that are parked for a target.
+     * The triggers that are parked for a target, and for its concurrency keys.
      *
-     * @param oldest the due time of the first; null if there is none
+     * @param oldest the earliest due time of those that were read; null if there is none
      */
-    record Backlog(long count, @Nullable Instant oldest) {}
+    record Backlog(long count, @Nullable Instant oldest) {
+
+        public Backlog plus(Backlog other, int limit) {
+            boolean isOlder = oldest != null && (other.oldest == null || oldest.isBefore(other.oldest));
+            return new Backlog(Math.min(limit, count + other.count), isOlder ? oldest : other.oldest);
+        }
+    }
 
     /** Counts at most so many triggers, so that the cost does not grow with the backlog. */
     Mono<Backlog> backlog(String target, int limit);

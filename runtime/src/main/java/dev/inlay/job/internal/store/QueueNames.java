@@ -35,16 +35,27 @@ public final class QueueNames {
 
     /** The queue of the triggers that are parked for a target. */
     public static String parked(String target) {
+        if (JobKeys.isKeyTarget(target)) {
+            return PARKED_FOR_KEY + target;
+        }
         return (JobKeys.isJobMethodTarget(target) ? PARKED_FOR_METHOD : PARKED) + target;
+    }
+
+    /** What the queues of the concurrency keys of a method begin with. A key follows. */
+    public static String ofKeys(String methodTarget) {
+        return PARKED_FOR_KEY + JobKeys.keyTarget(methodTarget, "");
     }
 
     /** The inverse of {@link #parked}. */
     public static String targetOf(String queue) {
+        if (queue.startsWith(PARKED_FOR_KEY)) {
+            return queue.substring(PARKED_FOR_KEY.length());
+        }
         return queue.substring((queue.startsWith(PARKED) ? PARKED : PARKED_FOR_METHOD).length());
     }
 
     public static QueuedJob.Place placeOf(String queue) {
-        if (queue.startsWith(PARKED) || queue.startsWith(PARKED_FOR_METHOD)) {
+        if (queue.startsWith(PARKED) || queue.startsWith(PARKED_FOR_METHOD) || queue.startsWith(PARKED_FOR_KEY)) {
             return QueuedJob.Place.PARKED;
         }
         return queue.startsWith(CLAIMED) ? QueuedJob.Place.CLAIMED : QueuedJob.Place.SCHEDULED;

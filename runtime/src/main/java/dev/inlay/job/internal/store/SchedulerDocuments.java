@@ -21,6 +21,9 @@ public final class SchedulerDocuments {
     /** How many runs of a method each replica may have. */
     public static final String PERMITS = "permits/";
 
+    /** How many runs of a method each replica has for each concurrency key. */
+    public static final String KEYS = "keys/";
+
     /** When starts of a method were last granted. */
     public static final String RATE = "rate/";
 
@@ -46,7 +49,7 @@ public final class SchedulerDocuments {
     public static final String LABELS = "labels/";
 
     public static final List<String> PREFIXES =
-            List.of(PAUSED, PERMITS, RATE, SEEN, RUNNING, CANCELLED, RUNS, CONTRACT, RETENTION, LABELS);
+            List.of(PAUSED, PERMITS, KEYS, RATE, SEEN, RUNNING, CANCELLED, RUNS, CONTRACT, RETENTION, LABELS);
 
     /** The jobs that a replica is running. The number of its run follows, instead of a target. */
     public static final String NAMES = "names/";

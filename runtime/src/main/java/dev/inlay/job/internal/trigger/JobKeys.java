@@ -153,6 +153,30 @@ public final class JobKeys {
         return !isActorTarget(target) && target.contains(SEPARATOR + METHOD);
     }
 
+    /**
+     * The target for which the due tasks of a method with one concurrency key are parked.
+     *
+     * @param key as {@link TaskNames#concurrencyKey} returns it; no characters give what all these targets of the method begin with
+     */
+    public static String keyTarget(String methodTarget, String key) {
+        return methodTarget + METHOD + key;
+    }
+
+    /** Stands for all {@linkplain #keyTarget targets of the keys} of a method. */
+    public static String anyKeyTarget(String methodTarget) {
+        return keyTarget(methodTarget, "*");
+    }
+
+    public static boolean isKeyTarget(String target) {
+        int last = target.lastIndexOf(METHOD);
+        return last >= 0 && !isJobMethodTarget(target) && isMethodTarget(target.substring(0, last));
+    }
+
+    /** The first argument of {@link #keyTarget}. Any other target is returned as it is. */
+    public static String withoutKey(String target) {
+        return isKeyTarget(target) ? target.substring(0, target.lastIndexOf(METHOD)) : target;
+    }
+
     /** The first argument of {@link #methodTarget}. */
     public static String appOf(String methodTarget) {
         return methodTarget.substring(0, methodTarget.indexOf(SEPARATOR + METHOD) + SEPARATOR.length());

@@ -26,6 +26,18 @@ public final class TaskNames {
         return PREFIX + method + ":" + (READABLE_KEY.matcher(key).matches() ? KEY + key : HASHED_KEY + Sha256.hex(key));
     }
 
+    /** A concurrency key as it is stored: short, and without a character that has a meaning in a target or in JSON. */
+    public static String concurrencyKey(String key) {
+        return READABLE_KEY.matcher(key).matches() ? key : "~" + Sha256.hex(key);
+    }
+
+    /** Whether {@link #concurrencyKey} can return this text. */
+    public static boolean isConcurrencyKey(String stored) {
+        return READABLE_KEY
+                .matcher(stored.startsWith("~") ? stored.substring(1) : stored)
+                .matches();
+    }
+
     /** Null if the job is no task. */
     public static @Nullable String methodOf(String job) {
         int end = job.startsWith(PREFIX) ? job.lastIndexOf(':') : -1;

@@ -28,6 +28,19 @@ public record Trigger(String key, long generation, String target, Progress progr
         return job.getMetadata().getConcurrencyKey();
     }
 
+    /** Whether it is a task that has its method's target, and waits for the other tasks with its concurrency key. */
+    public boolean isLimitedByKey() {
+        return !concurrencyKey().isEmpty()
+                && JobKeys.isMethodTarget(target)
+                && TaskNames.methodOf(name()) != null
+                && TaskNames.isConcurrencyKey(concurrencyKey());
+    }
+
+    /** The target for which it is parked. */
+    public String queueTarget() {
+        return isLimitedByKey() ? JobKeys.keyTarget(target, concurrencyKey()) : target;
+    }
+
     public boolean isRepeating() {
         return !schedule().isEmpty();
     }

@@ -43,7 +43,7 @@ import reactor.core.publisher.Sinks;
 
 /** What job methods can rely on with each of Inlay's schedulers: limits, retries, pauses, cancellations and the history. */
 @SuppressWarnings("NullAway.Init")
-public abstract class JobMethodContract extends TaskSearchContract {
+public abstract class JobMethodContract extends TaskKeyContract {
 
     private static final JobOptions NOW = JobOptions.after(Duration.ZERO);
     private static final JobPolicy PLAIN = policy(1, Duration.ZERO, 0, null);

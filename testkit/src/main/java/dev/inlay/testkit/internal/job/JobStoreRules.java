@@ -350,6 +350,38 @@ public abstract class JobStoreRules {
     }
 
     @Test
+    void eachConcurrencyKeyHasAQueueThatCountsForItsMethod() {
+        String method = JobKeys.methodTarget(JobKeys.target(TestJobs.ofApp("shop")), "mail");
+        List.of("b", "a", "~0", "a.1").forEach(key -> get(store.create(task("mail", key, LATER), true, DATA, false)));
+        Trigger oldest = task("mail", "a", NOW);
+        get(store.create(oldest, false, DATA, false));
+        run(store.park(get(store.claimDue(NOW, 10)).triggers().get(0).withTarget(method)));
+        get(store.create(task("mail2", "c", NOW), true, DATA, false));
+
+        assertThat(get(store.parkedTargets()))
+                .containsExactlyInAnyOrder(JobKeys.anyKeyTarget(method), JobKeys.anyKeyTarget(method + "2"));
+        assertThat(get(store.parkedKeys(method, "", 2))).containsExactly("a", "a.1");
+        assertThat(get(store.parkedKeys(method, "a", 10))).containsExactly("a.1", "b", "~0");
+        assertThat(get(store.countParked(method))).isEqualTo(5);
+        assertThat(get(store.backlog(method, 3))).isEqualTo(new JobStore.Backlog(3, NOW));
+        assertThat(get(store.find(oldest.key())).place()).isEqualTo(QueuedJob.Place.PARKED);
+        assertThat(get(store.claimParked(method, 10))).isEmpty();
+        assertThat(get(store.claimParked(JobKeys.keyTarget(method, "a"), 1)))
+                .extracting(Trigger::key)
+                .containsExactly(oldest.key());
+    }
+
+    private static Trigger task(String method, String concurrencyKey, Instant due) {
+        Trigger task = TestJobs.trigger(
+                TaskNames.of(method, null),
+                TestJobs.ofApp("shop").toBuilder()
+                        .setConcurrencyKey(concurrencyKey)
+                        .build(),
+                due);
+        return task.withTarget(JobKeys.methodTarget(task.target(), method));
+    }
+
+    @Test
     void documentsAreWrittenConditionallyAndExpireAndAreNoJobs() {
         DocumentStore documents = store.documents();
         assertThat(get(documents.write("a/1", "", "één", NOW))).isTrue();

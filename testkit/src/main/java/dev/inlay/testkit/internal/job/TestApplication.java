@@ -19,6 +19,7 @@ import dev.inlay.scheduler.JobScheduler;
 import dev.inlay.telemetry.Telemetry;
 import dev.inlay.time.TimeSource;
 import dev.inlay.time.internal.CallerContext;
+import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.List;
 import java.util.Set;
@@ -76,7 +77,28 @@ final class TestApplication {
 
     /** Adds a method for its tasks, and for the jobs whose names begin with its own and a hyphen. */
     void add(String name, @Nullable Duration runsAfter, JobPolicy policy, Function<JobContext, Mono<Void>> body) {
-        MethodInvoker invoker = new MethodInvoker() {
+        MethodInvoker invoker = invoker(name, arguments -> body.apply(JobContext.current()));
+        client(JobRegistry.class)
+                .add(new JobDefinition(
+                        name, List.of(name + "-*"), true, runsAfter, policy, invoker, (job, data) -> new Object[0]));
+    }
+
+    /** Adds a method only for tasks, which gets the JSON of its arguments. */
+    JobDefinition addTask(String name, JobPolicy policy, Function<String, Mono<Void>> body) {
+        JobDefinition method = new JobDefinition(
+                name,
+                List.of(),
+                true,
+                Duration.ZERO,
+                policy,
+                invoker(name, arguments -> body.apply(String.valueOf(arguments[0]))),
+                (job, data) -> new Object[] {new String(data, StandardCharsets.UTF_8)});
+        client(JobRegistry.class).add(method);
+        return method;
+    }
+
+    private MethodInvoker invoker(String name, Function<@Nullable Object[], Mono<Void>> body) {
+        return new MethodInvoker() {
             @Override
             public int capacity() {
                 return capacity;
@@ -91,14 +113,11 @@ final class TestApplication {
             public Mono<Void> invoke(Invocation call, @Nullable Object... arguments) {
                 SupervisedRun run = new SupervisedRun(name);
                 call.run().accept(run);
-                return run.subscribe(Mono.defer(() -> body.apply(JobContext.current())))
+                return run.subscribe(Mono.defer(() -> body.apply(arguments)))
                         .contextWrite(outer -> CallerContext.withScope(outer, call.scope()))
                         .then();
             }
         };
-        client(JobRegistry.class)
-                .add(new JobDefinition(
-                        name, List.of(name + "-*"), true, runsAfter, policy, invoker, (job, data) -> new Object[0]));
     }
 
     Mono<Void> start() {

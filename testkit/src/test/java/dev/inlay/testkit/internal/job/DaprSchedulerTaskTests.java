@@ -8,8 +8,10 @@ import dev.inlay.component.AppIdentity;
 import dev.inlay.health.Readiness;
 import dev.inlay.job.BlockingJobClient;
 import dev.inlay.job.JobClient;
+import dev.inlay.job.OnDuplicate;
 import dev.inlay.job.TaskCall;
 import dev.inlay.job.TaskOptions;
+import dev.inlay.job.internal.JobChanges;
 import dev.inlay.job.internal.run.JobPolicy;
 import dev.inlay.job.internal.run.JobRegistry;
 import dev.inlay.job.internal.run.MethodRunner;
@@ -123,6 +125,23 @@ class DaprSchedulerTaskTests {
 
         assertThat(stored(name)).isEqualTo(first);
         assertThat(server.jobs()).containsOnlyKeys(OF_SHOP + name, OF_SHOP + other);
+    }
+
+    @Test
+    void aTaskWithOptionsThatTheSchedulerWouldIgnoreIsRefusedAlsoInATransaction() {
+        BlockingJobClient inTransaction = app.client(JobChanges.class)
+                .client((topic, change) -> Mono.just(true))
+                .blocking();
+
+        for (BlockingJobClient client : List.of(jobs, inTransaction)) {
+            assertThat(List.of(
+                            TaskOptions.now().withConcurrencyKey("north"),
+                            TaskOptions.now().withKey("a").onDuplicate(OnDuplicate.REPLACE)))
+                    .allSatisfy(
+                            options -> assertThatThrownBy(() -> client.enqueue(Runnable.class, Runnable::run, options))
+                                    .hasMessageContainingAll("knows no concurrency keys", "cure: Inlay's scheduler"));
+        }
+        assertThat(server.jobs()).isEmpty();
     }
 
     @Test

@@ -10,6 +10,7 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -28,6 +29,8 @@ class TaskCrashTests {
     private final List<ChildProcess> workers = new ArrayList<>();
 
     private record Event(String kind, int id, Instant at) {}
+
+    private record Run(Event start, Instant end) {}
 
     @ParameterizedTest
     @EnumSource
@@ -57,6 +60,7 @@ class TaskCrashTests {
 
                 assertConcurrency(Collections.nCopies(running(victim), new Event("left", 0, killed)));
                 assertRate();
+                assertOneRunForEachCustomer(victim, killed);
             } finally {
                 workers.forEach(worker -> worker.handle().destroyForcibly());
                 workers.forEach(ChildProcess::close);
@@ -108,6 +112,28 @@ class TaskCrashTests {
             most = Math.max(most, running);
         }
         assertThat(most).isEqualTo(TaskWorker.CONCURRENCY);
+    }
+
+    private void assertOneRunForEachCustomer(ChildProcess victim, Instant killed) {
+        Map<Integer, Instant> freeSince = new HashMap<>();
+        List<Run> runs = new ArrayList<>();
+        for (ChildProcess worker : workers) {
+            List<Event> ends = new ArrayList<>(events(List.of(worker), "freed"));
+            for (Event start : events(List.of(worker), "took")) {
+                Optional<Event> end =
+                        ends.stream().filter(event -> event.id() == start.id()).findFirst();
+                assertThat(end.isPresent() || worker.equals(victim))
+                        .as("the end of %s", start)
+                        .isTrue();
+                end.ifPresent(ends::remove);
+                runs.add(new Run(start, end.map(Event::at).orElse(killed)));
+            }
+        }
+        runs.sort(Comparator.comparing(run -> run.start().at()));
+        for (Run run : runs) {
+            Instant free = freeSince.put(run.start().id() % TaskWorker.CUSTOMERS, run.end());
+            assertThat(run.start().at()).as("%s", run).isAfterOrEqualTo(free == null ? Instant.MIN : free);
+        }
     }
 
     /** A busy machine can delay a start after its turn, which brings it closer to the later ones. */

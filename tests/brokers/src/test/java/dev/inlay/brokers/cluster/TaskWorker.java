@@ -5,6 +5,7 @@ import static org.awaitility.Awaitility.await;
 import dev.inlay.job.BlockingJobClient;
 import dev.inlay.job.Durable;
 import dev.inlay.job.JobClient;
+import dev.inlay.job.OnDuplicate;
 import dev.inlay.job.TaskOptions;
 import java.time.Duration;
 import java.time.Instant;
@@ -23,6 +24,7 @@ class TaskWorker {
 
     static final int CONCURRENCY = 4;
     static final int RATE = 20;
+    static final int CUSTOMERS = 3;
 
     public static void main(String[] arguments) {
         ApplicationContext application = SpringApplication.run(TaskWorker.class, arguments);
@@ -35,8 +37,12 @@ class TaskWorker {
         application.getBean(TransactionTemplate.class).executeWithoutResult(status -> {
             jobs.enqueueAll(TaskWorker.class, ids(first, 60), TaskWorker::paced);
             jobs.enqueueAll(TaskWorker.class, ids(first + 60, 140), TaskWorker::limited);
-            jobs.enqueueAll(TaskWorker.class, ids(first + 200, 800), TaskWorker::free, id -> TaskOptions.now()
+            jobs.enqueueAll(TaskWorker.class, ids(first + 200, 710), TaskWorker::free, id -> TaskOptions.now()
                     .withKey("id" + id));
+            jobs.enqueueAll(TaskWorker.class, ids(first + 910, 90), TaskWorker::inTurn, id -> TaskOptions.now()
+                    .withKey("id" + id)
+                    .onDuplicate(OnDuplicate.values()[id / CUSTOMERS % 3])
+                    .withConcurrencyKey("customer" + id % CUSTOMERS));
         });
         print("enqueued", first);
     }
@@ -57,6 +63,17 @@ class TaskWorker {
         return Mono.delay(Duration.ofMillis(40))
                 .doOnNext(tick -> {
                     print("left", id);
+                    print("done", id);
+                })
+                .then();
+    }
+
+    @Durable
+    public Mono<Void> inTurn(int id) {
+        print("took", id);
+        return Mono.delay(Duration.ofMillis(40))
+                .doOnNext(tick -> {
+                    print("freed", id);
                     print("done", id);
                 })
                 .then();

@@ -11,8 +11,13 @@ import dev.inlay.job.Durable;
 import dev.inlay.job.Job;
 import dev.inlay.job.JobClient;
 import dev.inlay.job.JobOptions;
+import dev.inlay.job.OnDuplicate;
+import dev.inlay.job.ScheduledJob;
 import dev.inlay.job.TaskOptions;
+import dev.inlay.job.TaskReceipt;
+import dev.inlay.job.TaskReceipt.Outcome;
 import dev.inlay.job.internal.JobChanges;
+import dev.inlay.job.internal.trigger.TaskNames;
 import dev.inlay.pubsub.PublishRequest;
 import io.r2dbc.spi.ConnectionFactory;
 import io.zonky.test.db.postgres.embedded.EmbeddedPostgres;
@@ -79,9 +84,12 @@ class TaskTransactionTests {
     private static Shop alone;
 
     static class Mails {
+        private static volatile Consumer<String> afterSend = text -> {};
+
         @Durable
         public void send(String text) {
             RUNS.add(text + Objects.requireNonNullElse(MDC.get("user"), ""));
+            afterSend.accept(text);
         }
 
         @Job("named")
@@ -313,6 +321,55 @@ class TaskTransactionTests {
 
     @ParameterizedTest
     @MethodSource("shops")
+    void a_duplicate_is_predicted_in_the_transaction_and_decided_after_its_commit(Shop shop) {
+        TaskOptions replace = TaskOptions.now().withKey("replaced").onDuplicate(OnDuplicate.REPLACE);
+        shop.send("old", LATER.withKey("replaced"));
+        shop.send("kept", LATER.withKey("kept"));
+
+        shop.inJpa(status -> {
+            shop.send("rolled back", replace);
+            status.setRollbackOnly();
+        });
+        shop.inJpa(status -> {
+            assertThat(Stream.of(
+                                    LATER.withKey("replaced").onDuplicate(OnDuplicate.REPLACE),
+                                    TaskOptions.now().withKey("kept").onDuplicate(OnDuplicate.RUN_AGAIN),
+                                    TaskOptions.now().withKey("kept").withConcurrencyKey("a"),
+                                    LATER.withKey("new"))
+                            .map(options -> shop.jobs().submit(Mails.class, mails -> mails.send("never"), options)))
+                    .allMatch(TaskReceipt::isProvisional)
+                    .extracting(TaskReceipt::outcome)
+                    .containsExactly(Outcome.REPLACED, Outcome.DROPPED, Outcome.DROPPED, Outcome.ENQUEUED);
+            shop.send("latest", replace.withConcurrencyKey("a"));
+            shop.jobs().enqueueAll(Mails.class, List.of("a", "b"), Mails::send, TaskOptions.now()::withConcurrencyKey);
+        });
+
+        shop.assertRuns("latest", "a", "b");
+    }
+
+    @ParameterizedTest
+    @MethodSource("shops")
+    void a_running_task_is_followed_by_the_task_that_it_commits_under_its_own_key(Shop shop) {
+        TaskOptions again = TaskOptions.now().withKey("chain").onDuplicate(OnDuplicate.RUN_AGAIN);
+        Mails.afterSend = text -> {
+            if (text.equals("first round")) {
+                shop.inJpa(status -> shop.send("second round", again));
+                await().atMost(LIMIT).until(() -> isStored(shop, "second round"));
+            }
+        };
+
+        shop.send("first round", again);
+
+        shop.assertRuns("first round", "second round");
+    }
+
+    private static boolean isStored(Shop shop, String text) {
+        ScheduledJob task = shop.jobs().get(TaskNames.of("Mails.send", "chain"));
+        return task != null && List.of(text).equals(task.data(List.class));
+    }
+
+    @ParameterizedTest
+    @MethodSource("shops")
     void the_items_of_a_jdbc_transaction_are_stored_in_chunks_while_they_are_read(Shop shop) {
         List<String> texts =
                 IntStream.range(0, 1_100).mapToObj(Integer::toString).toList();
@@ -362,11 +419,17 @@ class TaskTransactionTests {
             cluster.send("plain");
             cluster.send("keyed", TaskOptions.now().withKey("crash"));
             cluster.send("duplicate", TaskOptions.now().withKey("crash"));
+            cluster.send(
+                    "chosen",
+                    TaskOptions.now()
+                            .withKey("choice")
+                            .onDuplicate(OnDuplicate.REPLACE)
+                            .withConcurrencyKey("a"));
             cluster.sql().execute("commit");
             status.setRollbackOnly();
         });
 
-        cluster.assertRuns("plain", "keyed");
+        cluster.assertRuns("plain", "keyed", "chosen");
     }
 
     @Test

@@ -7,6 +7,7 @@ import dev.inlay.job.Durable;
 import dev.inlay.job.Job;
 import dev.inlay.job.JobClient;
 import dev.inlay.job.JobMethodStatus;
+import dev.inlay.job.TaskFailure;
 import dev.inlay.spring.BootClasses;
 import dev.inlay.spring.autoconfigure.InlayAutoConfiguration;
 import dev.inlay.spring.autoconfigure.InlayMethodAutoConfiguration;
@@ -69,6 +70,21 @@ class DurableDeclarationTests {
 
         @Durable
         void send(int id) {}
+    }
+
+    static class WithoutFailureMethod {
+        @Durable(onFailure = "notSent")
+        void send(List<String> names) {}
+
+        void notSent(List<String> names, TaskFailure failure) {}
+    }
+
+    static class WithOtherFailureMethod {
+        @Durable(onFailure = "notSent")
+        void send(List<String> names) {}
+
+        @Durable
+        void notSent(List<Long> names, TaskFailure failure) {}
     }
 
     static class WithClass {
@@ -202,6 +218,10 @@ class DurableDeclarationTests {
         assertRefused(runner.withBean(Named.class).withPropertyValues("name=" + "n".repeat(201)), "at most 200");
         assertRefused(runner.withBean(Overloads.class), "give one of them another name");
         assertRefused(runner.withBean(WithClass.class), "has a parameter with a Class");
+        assertRefused(runner.withBean(WithoutFailureMethod.class), "no method with that name and @Durable");
+        assertRefused(
+                runner.withBean(WithOtherFailureMethod.class),
+                "has other parameters (expected: @Durable notSent(List<String>, TaskFailure))");
         assertRefused(runner.withBean(Early.class), "enqueue in an ApplicationRunner");
     }
 

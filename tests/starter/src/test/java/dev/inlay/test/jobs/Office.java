@@ -34,6 +34,7 @@ import reactor.core.publisher.Mono;
     Office.Reports.class,
     Office.Prices.class,
     Office.Stock.class,
+    Ledger.class,
     SimpleMeterRegistry.class
 })
 class Office {

@@ -1,0 +1,61 @@
+package dev.inlay.job;
+
+import dev.inlay.error.JobError;
+import dev.inlay.job.TaskReceipt.Outcome;
+import dev.inlay.job.internal.control.ControlCall;
+import dev.inlay.job.internal.run.JobRegistry;
+import dev.inlay.job.internal.run.SchedulerSupport;
+import dev.inlay.job.internal.run.TaskData;
+import dev.inlay.job.internal.trigger.Duplicates;
+import dev.inlay.scheduler.Job;
+import dev.inlay.scheduler.JobScheduler;
+import dev.inlay.scheduler.JobSchedulerException;
+import reactor.core.publisher.Mono;
+
+/**
+ * Stores a task as its {@link OnDuplicate} says. A read and a write suffice: a task that is seen waiting begins later, and a task that
+ * replaces another one is kept from running beside it by the scheduler.
+ */
+record TaskWriter(RawJobClient jobs, JobScheduler scheduler, JobRegistry registry) {
+
+    Mono<Outcome> store(Job task) {
+        SchedulerSupport support = registry.support();
+        return support.isInDoubtFor(task) ? explained(support.check(task)).then(write(task)) : write(task);
+    }
+
+    private Mono<Outcome> write(Job task) {
+        OnDuplicate choice = TaskData.onDuplicateOf(task.data().type());
+        if (choice == OnDuplicate.DROP) {
+            return insert(task).defaultIfEmpty(Outcome.DROPPED);
+        }
+        return forDuplicate(task, choice)
+                .delayUntil(outcome -> outcome == Outcome.DROPPED ? Mono.empty() : jobs.schedule(task, true))
+                .switchIfEmpty(insert(task))
+                // Another caller has taken the key since the read.
+                .repeatWhenEmpty(conflicts -> conflicts);
+    }
+
+    /** Empty if another task has the key. */
+    private Mono<Outcome> insert(Job task) {
+        return jobs.schedule(task, false).thenReturn(Outcome.ENQUEUED).onErrorComplete(JobException::isDuplicate);
+    }
+
+    /** Empty if no task has the key. */
+    private Mono<Outcome> forDuplicate(Job task, OnDuplicate choice) {
+        return explained(registry.control(ControlCall.POSITION, task.key().name()))
+                .map(stored -> Duplicates.outcome(choice, stored.isClaimed()));
+    }
+
+    /** What {@link #store} would do now. */
+    Mono<Outcome> predict(Job task) {
+        OnDuplicate choice = TaskData.onDuplicateOf(task.data().type());
+        Mono<Outcome> duplicate = choice == OnDuplicate.DROP
+                ? explained(scheduler.get(task.key())).map(stored -> Outcome.DROPPED)
+                : forDuplicate(task, choice);
+        return duplicate.defaultIfEmpty(Outcome.ENQUEUED);
+    }
+
+    static <T> Mono<T> explained(Mono<T> call) {
+        return call.onErrorMap(JobSchedulerException.class, error -> JobException.of(JobError.SCHEDULE, error));
+    }
+}

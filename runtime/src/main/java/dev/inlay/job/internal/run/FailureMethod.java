@@ -1,0 +1,101 @@
+package dev.inlay.job.internal.run;
+
+import dev.inlay.codec.JsonText;
+import dev.inlay.error.ErrorMessages;
+import dev.inlay.internal.schedule.UndeliveredException;
+import dev.inlay.job.TaskFailure;
+import dev.inlay.job.internal.trigger.TaskNames;
+import dev.inlay.scheduler.Job;
+import dev.inlay.scheduler.JobData;
+import dev.inlay.scheduler.JobKey;
+import dev.inlay.scheduler.JobSchedulerException;
+import dev.inlay.scheduler.JobSchedulerException.Reason;
+import dev.inlay.scheduler.JobTarget;
+import dev.inlay.time.TimeSource;
+import java.nio.charset.StandardCharsets;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import java.util.function.Function;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import reactor.core.publisher.Mono;
+import reactor.util.retry.Retry;
+
+/**
+ * The method that is called after the last attempt of another one. The call is a background task, so it is in the contract, has its own
+ * attempts, and outlasts a crash.
+ *
+ * @param arguments how many parameters precede that of the failure
+ * @param encode gives the JSON of the last argument
+ */
+public record FailureMethod(JobDefinition method, int arguments, Function<TaskFailure, byte[]> encode) {
+
+    private static final Logger LOG = LoggerFactory.getLogger(FailureMethod.class);
+    private static final Duration RETRY_INTERVAL = Duration.ofSeconds(1);
+    private static final int MAX_MESSAGE = 1000;
+
+    /**
+     * Stores the call before the failure is recorded, so a crash in between repeats the last attempt instead of losing the call.
+     *
+     * @param data the arguments of the failed method
+     */
+    Mono<Void> enqueue(JobRegistry registry, ActiveRun run, byte[] data, Throwable failure, TimeSource time) {
+        return Mono.defer(() -> registry.scheduler().schedule(task(registry, run, data, failure), false))
+                .retryWhen(Retry.fixedDelay(Long.MAX_VALUE, RETRY_INTERVAL)
+                        .filter(error -> mayPass(error) && !registry.isShuttingDown())
+                        .scheduler(time.scheduler()))
+                .onErrorResume(error -> {
+                    if (mayPass(error)) {
+                        return Mono.error(new UndeliveredException(error));
+                    }
+                    if (!hasReason(error, Reason.EXISTS)) {
+                        LOG.error(
+                                "The job '{}' has failed for good, but the call of '{}' cannot be stored: {}",
+                                run.name(),
+                                method.name(),
+                                ErrorMessages.of(error));
+                    }
+                    return Mono.empty();
+                });
+    }
+
+    private static boolean mayPass(Throwable error) {
+        return hasReason(error, Reason.UNAVAILABLE);
+    }
+
+    private static boolean hasReason(Throwable error, Reason reason) {
+        return error instanceof JobSchedulerException failure && failure.reason() == reason;
+    }
+
+    /** Has the context and the concurrency key of the failed task. Its key is the same if the last attempt is repeated. */
+    private Job task(JobRegistry registry, ActiveRun run, byte[] data, Throwable failure) {
+        String failed = run.job().data().type();
+        String type = TaskData.withConcurrencyKey(
+                DataTypes.withContext(DataTypes.contextOf(failed)), TaskData.concurrencyKeyOf(failed));
+        return new Job(
+                new JobKey(JobTarget.APPLICATION, TaskNames.of(method.name(), run.workId() + ":" + run.dueTime())),
+                null,
+                "0s",
+                null,
+                null,
+                new JobData(registry.stamp(method, type), argumentsFor(run, data, failure)),
+                method.policy().fallback());
+    }
+
+    private byte[] argumentsFor(ActiveRun run, byte[] data, Throwable failure) {
+        List<byte[]> stored = arguments == 0 || data.length == 0 ? List.of() : JsonText.elements(data);
+        List<byte[]> all = new ArrayList<>();
+        for (int i = 0; i < arguments; i++) {
+            all.add(i < stored.size() ? stored.get(i) : "null".getBytes(StandardCharsets.UTF_8));
+        }
+        all.add(encode.apply(new TaskFailure(
+                run.name(),
+                run.attempt(),
+                failure.getClass().getName(),
+                FailureText.shorten(Objects.requireNonNullElse(failure.getMessage(), ""), MAX_MESSAGE),
+                FailureText.of(failure))));
+        return JsonText.list(all);
+    }
+}

@@ -1,0 +1,19 @@
+package dev.inlay.job.internal.trigger;
+
+import dev.inlay.job.OnDuplicate;
+import dev.inlay.job.TaskReceipt;
+
+/** What becomes of a task whose key a stored task has. Pure. */
+public final class Duplicates {
+
+    private Duplicates() {}
+
+    /** @param isClaimed whether the stored task may have begun to run */
+    public static TaskReceipt.Outcome outcome(OnDuplicate choice, boolean isClaimed) {
+        return switch (choice) {
+            case DROP -> TaskReceipt.Outcome.DROPPED;
+            case REPLACE -> isClaimed ? TaskReceipt.Outcome.FOLLOWS : TaskReceipt.Outcome.REPLACED;
+            case RUN_AGAIN -> isClaimed ? TaskReceipt.Outcome.FOLLOWS : TaskReceipt.Outcome.DROPPED;
+        };
+    }
+}

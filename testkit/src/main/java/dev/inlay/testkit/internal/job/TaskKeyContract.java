@@ -1,0 +1,214 @@
+package dev.inlay.testkit.internal.job;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatCode;
+
+import dev.inlay.codec.JsonCodec;
+import dev.inlay.internal.delivery.Backoff;
+import dev.inlay.job.BlockingJobClient;
+import dev.inlay.job.JobClient;
+import dev.inlay.job.JobContext;
+import dev.inlay.job.JobMethodStatus;
+import dev.inlay.job.OnDuplicate;
+import dev.inlay.job.TaskCall;
+import dev.inlay.job.TaskOptions;
+import dev.inlay.job.TaskReceipt;
+import dev.inlay.job.TaskReceipt.Outcome;
+import dev.inlay.job.internal.delivery.TriggerClaim;
+import dev.inlay.job.internal.run.FailureMethod;
+import dev.inlay.job.internal.run.JobDefinition;
+import dev.inlay.job.internal.run.JobPolicy;
+import dev.inlay.job.internal.run.JobRegistry;
+import dev.inlay.job.internal.run.MethodRunner;
+import dev.inlay.job.internal.run.TaskRecorder;
+import dev.inlay.job.internal.trigger.TaskNames;
+import dev.inlay.job.internal.trigger.TriggerAttempt;
+import dev.inlay.scheduler.DueJob;
+import dev.inlay.scheduler.JobData;
+import dev.inlay.scheduler.JobKey;
+import dev.inlay.scheduler.JobTarget;
+import java.time.Duration;
+import java.util.Collections;
+import java.util.List;
+import java.util.Objects;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+import reactor.core.publisher.Mono;
+import reactor.core.publisher.Sinks;
+
+/** What tasks can rely on with each of Inlay's schedulers: concurrency keys, the choices for a duplicate, and the call after the last attempt. */
+@SuppressWarnings("NullAway.Init")
+public abstract class TaskKeyContract extends TaskSearchContract {
+
+    private static final TaskOptions NOW = TaskOptions.now();
+    private static final TaskOptions TOMORROW = TaskOptions.after(Duration.ofDays(1));
+
+    /** The arguments of each run. */
+    private final List<String> calls = new CopyOnWriteArrayList<>();
+
+    private final Sinks.Empty<Void> gate = Sinks.empty();
+    private @Nullable TestApplication shop;
+    private JobRegistry registry;
+    private BlockingJobClient tasks;
+
+    private static JobPolicy policy(int attempts, int concurrencyPerKey) {
+        return new JobPolicy(
+                attempts,
+                new Backoff(Duration.ofMillis(1), Duration.ofMillis(1), 2),
+                List.of(),
+                null,
+                0,
+                null,
+                0,
+                concurrencyPerKey);
+    }
+
+    /** Has the method {@code sync}, and {@code gaveUp} for its failures, which fails once itself. */
+    private void startShop(JobPolicy policy, Function<String, Mono<Void>> body) {
+        TestApplication app = new TestApplication(SHOP, scheduler, time);
+        shop = app;
+        registry = app.client(JobRegistry.class);
+        tasks = app.client(JobClient.class).blocking();
+        JobDefinition sync = app.addTask("sync", policy, arguments -> {
+            String text = arguments.substring(2, arguments.length() - 2);
+            calls.add(text);
+            return body.apply(text);
+        });
+        JobDefinition gaveUp = app.addTask("gaveUp", policy(2, 0), arguments -> {
+            calls.add(arguments);
+            return JobContext.current().attempt() == 1 ? Mono.error(new IllegalStateException()) : Mono.empty();
+        });
+        registry.onFailure(
+                "sync", new FailureMethod(gaveUp, 1, failure -> json(failure.attempts() + " " + failure.message())));
+        registry.setRecorder(new TaskRecorder() {
+            @Override
+            public <T> Recorded record(Class<T> type, TaskCall<T> call) {
+                StringBuilder text = new StringBuilder();
+                assertThatCode(() -> call.call(type.cast(text))).doesNotThrowAnyException();
+                return new Recorded(sync, json(List.of(text.toString())));
+            }
+        });
+        app.start().block(LIMIT);
+    }
+
+    private static byte[] json(Object value) {
+        return JsonCodec.standard().encode(value);
+    }
+
+    @AfterEach
+    void stopShop() {
+        gate.tryEmitEmpty();
+        if (shop != null) {
+            shop.stop().block(LIMIT);
+        }
+    }
+
+    private TaskReceipt submit(String text, TaskOptions options) {
+        return tasks.submit(StringBuilder.class, call -> call.append(text), options);
+    }
+
+    private void awaitNoTask(String name) {
+        until(() -> tasks.get(name) == null);
+    }
+
+    @Test
+    void theBacklogOfAKeyWaitsWithinItsLimitAndDelaysNoOtherKey() {
+        AtomicInteger running = new AtomicInteger();
+        AtomicInteger most = new AtomicInteger();
+        startShop(policy(1, 2), text -> {
+            if (!text.equals("big")) {
+                return Mono.empty();
+            }
+            most.accumulateAndGet(running.incrementAndGet(), Math::max);
+            return gate.asMono().doOnTerminate(running::decrementAndGet);
+        });
+        tasks.enqueueAll(
+                StringBuilder.class, Collections.nCopies(12, "big"), StringBuilder::append, NOW::withConcurrencyKey);
+        until(() -> calls.size() == 2);
+
+        awaitNoTask(submit("small", NOW.withConcurrencyKey("Café #1")).name());
+
+        assertThat(calls).containsExactly("big", "big", "small");
+        assertThat(tasks.methods()).extracting(JobMethodStatus::backlog).containsExactly(0L, 10L);
+        gate.tryEmitEmpty();
+        until(() -> calls.size() == 13);
+        assertThat(most).hasValue(2);
+    }
+
+    @Test
+    void aDuplicateOfAWaitingTaskIsDroppedOrReplacesIt() {
+        startShop(policy(1, 0), text -> Mono.empty());
+        TaskReceipt first = submit("first", TOMORROW.withKey("a").onDuplicate(OnDuplicate.REPLACE));
+
+        assertThat(List.of(
+                        first,
+                        submit("dropped", NOW.withKey("a")),
+                        submit("dropped", NOW.withKey("a").onDuplicate(OnDuplicate.RUN_AGAIN)),
+                        submit("last", NOW.withKey("a").onDuplicate(OnDuplicate.REPLACE))))
+                .allMatch(receipt -> receipt.name().equals(first.name()) && !receipt.isProvisional())
+                .extracting(TaskReceipt::outcome)
+                .containsExactly(Outcome.ENQUEUED, Outcome.DROPPED, Outcome.DROPPED, Outcome.REPLACED);
+        awaitNoTask(first.name());
+        assertThat(calls).containsExactly("last");
+    }
+
+    @Test
+    void aDuplicateOfARunningTaskRunsOnceAfterIt() {
+        startShop(policy(1, 0), text -> gate.asMono());
+        TaskOptions again = NOW.withKey("a").onDuplicate(OnDuplicate.RUN_AGAIN);
+        String name = submit("first", again).name();
+        until(() -> calls.size() == 1);
+
+        assertThat(submit("dropped", NOW.withKey("a")).outcome()).isEqualTo(Outcome.DROPPED);
+        assertThat(submit("again", again).outcome()).isEqualTo(Outcome.FOLLOWS);
+        submit("again", again);
+        submit("other", NOW);
+        until(() -> calls.contains("other"));
+
+        assertThat(calls).containsExactly("first", "other");
+        gate.tryEmitEmpty();
+        awaitNoTask(name);
+        assertThat(calls).containsExactly("first", "other", "again");
+    }
+
+    @Test
+    void theCallAfterTheLastAttemptOutlastsARestartAndHasItsOwnAttempts() {
+        startShop(policy(2, 0), text -> Mono.error(new IllegalStateException("no paper")));
+        tasks.pause("gaveUp");
+        submit("letter", NOW);
+        until(() -> failed().size() == 1);
+
+        stopShop();
+        restartAfter(Duration.ZERO);
+        startShop(policy(2, 0), text -> Mono.empty());
+        tasks.resume("gaveUp");
+
+        until(() -> calls.size() == 4);
+        String arguments = "[\"letter\",\"2 no paper\"]";
+        assertThat(calls).containsExactly("letter", "letter", arguments, arguments);
+    }
+
+    @Test
+    void aLastAttemptThatIsRepeatedAfterACrashAddsNoSecondCall() {
+        startShop(policy(1, 0), text -> Mono.error(new IllegalStateException("no paper")));
+        tasks.pause("gaveUp");
+        String name = TaskNames.of("sync", null);
+        DueJob job =
+                new DueJob(new JobKey(JobTarget.APPLICATION, name), new JobData("", json(List.of("letter"))), true);
+        TriggerAttempt attempt = new TriggerAttempt(1, 1, 0, 1, time.now());
+        MethodRunner method = Objects.requireNonNull(
+                Objects.requireNonNull(registry.handlerOf(name)).method());
+
+        registry.track(job, attempt, TriggerClaim.PERMANENT, "sync", run -> method.run(run, call -> call))
+                .retry(1)
+                .onErrorComplete()
+                .block(LIMIT);
+
+        assertThat(calls).containsExactly("letter", "letter");
+        assertThat(tasks.methods()).extracting(JobMethodStatus::backlog).containsExactly(1L, 0L);
+    }
+}

@@ -61,6 +61,22 @@ reminder Offer/offer:
 schedule Digests.send: {}
 schedule ReportJob.cleanUp: {}
 schedule report: {}
+task Payouts.check:
+  parameters:
+    invoice: long
+task Payouts.notPaid:
+  parameters:
+    invoice: long
+    failure:
+      fields:
+        attempts: int
+        message: String
+        stackTrace: String
+        task: String
+        type: String
+task Payouts.pay:
+  parameters:
+    invoice: long
 task WelcomeMails.send:
   parameters:
     userId: long

@@ -10,6 +10,7 @@ import dev.inlay.job.internal.DeclaredJobs;
 import dev.inlay.job.internal.run.DataTypes;
 import dev.inlay.job.internal.run.JobDefinition;
 import dev.inlay.job.internal.run.JobRegistry;
+import dev.inlay.job.internal.run.TaskListener;
 import dev.inlay.job.internal.run.TaskRecorder;
 import dev.inlay.job.internal.trigger.TaskNames;
 import dev.inlay.scheduler.JobData;
@@ -104,10 +105,17 @@ record DefaultJobClient(RawJobClient jobs, JobScheduler scheduler, JobRegistry h
         JobDefinition method = recorded.method();
         String name = TaskLabels.nameOf(method.name(), options);
         String withKeys = new TaskKeys(handlers.ownKeys(), caller).addTo(dataType, method, name, options);
-        return jobOf(
+        dev.inlay.scheduler.Job task = jobOf(
                 name,
                 options.schedule().withFailurePolicy(method.policy().fallback()),
-                new JobData(handlers.stamp(method, TaskLabels.addTo(withKeys, name, options, handlers)), recorded.arguments()));
+                new JobData(
+                        handlers.stamp(method, TaskLabels.addTo(withKeys, name, options, handlers)),
+                        recorded.arguments()));
+        TaskListener listener = handlers.taskListener();
+        if (listener != null) {
+            listener.called(task, recorded, options);
+        }
+        return task;
     }
 
     Mono<TaskReceipt> store(dev.inlay.scheduler.Job task) {

@@ -1,8 +1,10 @@
 package dev.inlay.job;
 
 import dev.inlay.job.internal.control.TaskText;
+import dev.inlay.scheduler.TriggerTimes;
 import java.time.Duration;
 import java.time.Instant;
+import java.time.ZoneOffset;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
@@ -67,7 +69,8 @@ public final class TaskOptions {
      * @return the new options
      */
     public TaskOptions withKey(String key) {
-        return new TaskOptions(schedule, Objects.requireNonNull(key, "the key of a task is null"), label, onDuplicate, concurrencyKey);
+        return new TaskOptions(
+                schedule, Objects.requireNonNull(key, "the key of a task is null"), label, onDuplicate, concurrencyKey);
     }
 
     /**
@@ -95,7 +98,11 @@ public final class TaskOptions {
      */
     public TaskOptions onDuplicate(OnDuplicate choice) {
         return new TaskOptions(
-                schedule, key, label, Objects.requireNonNull(choice, "the choice for a duplicate is null"), concurrencyKey);
+                schedule,
+                key,
+                label,
+                Objects.requireNonNull(choice, "the choice for a duplicate is null"),
+                concurrencyKey);
     }
 
     /**
@@ -118,23 +125,34 @@ public final class TaskOptions {
         return schedule;
     }
 
-    @Nullable
-    String key() {
+    /**
+     * Returns when a task with these options is due.
+     *
+     * @param enqueued the time at which the task is enqueued, from which a delay counts
+     * @return the due time, which can be in the past
+     */
+    public Instant dueTime(Instant enqueued) {
+        return Objects.requireNonNull(TriggerTimes.of(null, schedule.dueTime(), null, null, enqueued, ZoneOffset.UTC)
+                .first());
+    }
+
+    /** {@return the key against duplicates, or {@code null} if there is none} */
+    public @Nullable String key() {
         return key;
     }
 
-    @Nullable
-    String label() {
+    /** {@return the label, or {@code null} if there is none} */
+    public @Nullable String label() {
         return label;
     }
 
-    @Nullable
-    OnDuplicate choiceForDuplicate() {
+    /** {@return the choice for a duplicate, or {@code null} for the default} */
+    public @Nullable OnDuplicate choiceForDuplicate() {
         return onDuplicate;
     }
 
-    @Nullable
-    String concurrencyKey() {
+    /** {@return the concurrency key, or {@code null} if there is none} */
+    public @Nullable String concurrencyKey() {
         return concurrencyKey;
     }
 

@@ -6,6 +6,7 @@ import dev.inlay.job.internal.control.ControlCall;
 import dev.inlay.job.internal.run.JobRegistry;
 import dev.inlay.job.internal.run.SchedulerSupport;
 import dev.inlay.job.internal.run.TaskData;
+import dev.inlay.job.internal.run.TaskListener;
 import dev.inlay.job.internal.trigger.Duplicates;
 import dev.inlay.scheduler.Job;
 import dev.inlay.scheduler.JobScheduler;
@@ -20,7 +21,19 @@ record TaskWriter(RawJobClient jobs, JobScheduler scheduler, JobRegistry registr
 
     Mono<Outcome> store(Job task) {
         SchedulerSupport support = registry.support();
-        return support.isInDoubtFor(task) ? explained(support.check(task)).then(write(task)) : write(task);
+        return observed(
+                task,
+                support.isInDoubtFor(task) ? explained(support.check(task)).then(write(task)) : write(task));
+    }
+
+    /** For a task without options, or a named job. */
+    Mono<Outcome> storeIfAbsent(Job job) {
+        return observed(job, insert(job).defaultIfEmpty(Outcome.DROPPED));
+    }
+
+    private Mono<Outcome> observed(Job task, Mono<Outcome> write) {
+        TaskListener listener = registry.taskListener();
+        return listener == null ? write : listener.storing(task, write);
     }
 
     private Mono<Outcome> write(Job task) {

@@ -9,6 +9,7 @@ import dev.inlay.job.JobChange.Operation;
 import dev.inlay.job.internal.JobOutbox;
 import dev.inlay.job.internal.TaskSink;
 import dev.inlay.job.internal.run.SchedulerSupport;
+import dev.inlay.job.internal.run.TaskListener;
 import dev.inlay.job.internal.trigger.TaskNames;
 import dev.inlay.pubsub.PublishRequest;
 import dev.inlay.scheduler.Job;
@@ -177,9 +178,11 @@ record TransactionalJobClient(
         List<JobChange> changes = tasks.stream()
                 .map(task -> checked(Operation.ofTask(task), task))
                 .toList();
-        return sink.add(tasks, () -> IntStream.range(0, tasks.size())
+        Mono<Void> added = sink.add(tasks, () -> IntStream.range(0, tasks.size())
                 .mapToObj(i -> changes.get(i).toTaskEvent(tasks.get(i).data().type()))
                 .toList());
+        TaskListener listener = immediate.handlers().taskListener();
+        return listener == null ? added : added.doOnSuccess(done -> listener.joined(tasks));
     }
 
     private Mono<Boolean> offer(Operation operation, String name, Supplier<PublishRequest> change) {

@@ -17,6 +17,7 @@ import org.springframework.boot.autoconfigure.ImportAutoConfiguration;
  * <ul>
  *   <li>{@link TestTime}, which advances the virtual time, and a {@link java.time.Clock} that shows it;
  *   <li>{@link dev.inlay.spring.test.TestEvents}, which records published events and delivers events to listeners;
+ *   <li>{@link dev.inlay.spring.test.TestTasks}, which records background tasks and can keep them from running;
  *   <li>{@link TestFaults}, which makes stores, brokers and bindings unavailable;
  *   <li>{@link TestBindings}, which replaces the external systems of bindings;
  *   <li>{@link TestConversations}, which replaces language models;

@@ -1,22 +1,34 @@
 package com.example.notes;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatIllegalStateException;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.inlay.job.BlockingJobClient;
+import dev.inlay.job.Durable;
 import dev.inlay.job.Job;
 import dev.inlay.job.JobClient;
 import dev.inlay.job.JobOptions;
+import dev.inlay.job.TaskOptions;
 import dev.inlay.pubsub.PublishClient;
 import dev.inlay.spring.test.TestEvents;
+import dev.inlay.spring.test.TestTasks;
 import dev.inlay.test.AutoConfigureInlay;
 import dev.inlay.test.TestTime;
 import jakarta.persistence.Entity;
 import jakarta.persistence.EntityManager;
 import jakarta.persistence.Id;
+import java.sql.Connection;
+import java.sql.SQLException;
 import java.time.Duration;
+import java.util.Collections;
+import java.util.List;
+import javax.sql.DataSource;
 import org.junit.jupiter.api.Test;
 import org.springframework.beans.factory.annotation.Autowired;
 import org.springframework.boot.autoconfigure.SpringBootApplication;
 import org.springframework.context.annotation.Import;
+import org.springframework.jdbc.support.JdbcTransactionManager;
 import org.springframework.test.context.TestPropertySource;
 import org.springframework.transaction.PlatformTransactionManager;
 import org.springframework.transaction.annotation.Propagation;
@@ -30,6 +42,8 @@ import org.springframework.transaction.support.TransactionTemplate;
 @TestPropertySource(properties = "inlay.outbox.jobs=true")
 @Transactional(propagation = Propagation.NOT_SUPPORTED)
 class NoteSliceTests {
+
+    private static final TaskOptions TOMORROW = TaskOptions.after(Duration.ofDays(1));
 
     @SpringBootApplication
     static class Application {}
@@ -60,6 +74,17 @@ class NoteSliceTests {
             jobs.blocking().schedule("expire", JobOptions.after(Duration.ofDays(7)), title);
         }
 
+        @Transactional
+        public void share(int note, boolean fails) {
+            jobs.blocking().enqueue(Notes.class, notes -> notes.send(note), TOMORROW);
+            if (fails) {
+                throw new IllegalStateException("not shared");
+            }
+        }
+
+        @Durable
+        public void send(int note) {}
+
         @Job("remind")
         @Transactional
         public void remind(Integer day) {
@@ -83,6 +108,56 @@ class NoteSliceTests {
         time.advance(Duration.ofDays(3));
 
         assertThat(events.published("pubsub", "reminded", Integer.class)).containsExactly(0, 1, 2, 3);
+    }
+
+    @Test
+    void an_assertion_counts_the_task_of_a_commit_and_explains_that_of_a_rollback(
+            @Autowired Notes notes, @Autowired TestTasks tasks, @Autowired TestTime time) {
+        notes.share(1, false);
+        assertThatIllegalStateException().isThrownBy(() -> notes.share(2, true));
+
+        assertThat(tasks.assertEnqueued(Notes.class, each -> each.send(1)).dueTime())
+                .isEqualTo(time.now().plus(Duration.ofDays(1)));
+        assertThatThrownBy(() -> tasks.assertEnqueued(Notes.class, each -> each.send(2)))
+                .hasMessageContaining("its transaction was rolled back");
+    }
+
+    @Test
+    @Transactional
+    void a_transactional_test_sees_its_tasks_until_a_failure_dooms_the_transaction(
+            @Autowired Notes notes, @Autowired TestTasks tasks) {
+        notes.share(1, false);
+        tasks.assertEnqueued(Notes.class, each -> each.send(1), TOMORROW);
+
+        assertThatIllegalStateException().isThrownBy(() -> notes.share(2, true));
+        assertThat(tasks.enqueued()).isEmpty();
+    }
+
+    @Test
+    void an_assertion_sees_all_tasks_of_a_large_commit_but_none_behind_a_savepoint(
+            @Autowired BlockingJobClient jobs, @Autowired DataSource source, @Autowired TestTasks tasks) {
+        new TransactionTemplate(new JdbcTransactionManager(source)).executeWithoutResult(status -> {
+            jobs.enqueueAll(Notes.class, Collections.nCopies(300, 1), Notes::send, note -> TOMORROW);
+            Object savepoint = status.createSavepoint();
+            jobs.enqueue(Notes.class, each -> each.send(2));
+            status.rollbackToSavepoint(savepoint);
+        });
+
+        assertThat(tasks.enqueued()).hasSize(300).allMatch(task -> task.arguments()
+                .equals(List.of(1)));
+    }
+
+    @Test
+    void an_assertion_waits_for_the_task_of_a_given_connection(
+            @Autowired BlockingJobClient jobs, @Autowired DataSource source, @Autowired TestTasks tasks)
+            throws SQLException {
+        try (Connection connection = source.getConnection()) {
+            connection.setAutoCommit(false);
+            jobs.withConnection(connection).enqueue(Notes.class, each -> each.send(1), TOMORROW);
+            connection.commit();
+        }
+
+        tasks.assertEnqueued(Notes.class, each -> each.send(1), TOMORROW);
     }
 
     @Test

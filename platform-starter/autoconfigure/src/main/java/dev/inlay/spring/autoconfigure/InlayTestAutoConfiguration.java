@@ -6,13 +6,15 @@ import dev.inlay.codec.JsonCodec;
 import dev.inlay.component.ComponentFactory;
 import dev.inlay.component.local.pubsub.InMemoryBrokerFactory;
 import dev.inlay.spring.test.TestEvents;
+import dev.inlay.spring.test.TestTasks;
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
+import org.springframework.boot.autoconfigure.condition.ConditionalOnBean;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingBean;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnProperty;
 import org.springframework.context.annotation.Bean;
 
-/** {@link AutoConfiguration Auto-configuration} for tests: notes the events that the application publishes. */
+/** {@link AutoConfiguration Auto-configuration} for tests: notes the events that the application publishes, and the tasks that it enqueues. */
 @AutoConfiguration(after = InlayAutoConfiguration.class)
 @ConditionalOnProperty(name = "inlay.enabled", matchIfMissing = true)
 @ConditionalOnProperty("inlay.isolated")
@@ -23,6 +25,12 @@ public class InlayTestAutoConfiguration {
     @ConditionalOnMissingBean
     TestEvents inlayTestEvents(ObjectProvider<InlayRuntime> runtime, JsonCodec json) {
         return new TestEvents(runtime, json);
+    }
+
+    @Bean
+    @ConditionalOnBean(InlayRuntime.class)
+    TestTasks inlayTestTasks(InlayRuntime runtime) {
+        return new TestTasks(runtime);
     }
 
     @Bean

@@ -5,6 +5,7 @@ import dev.inlay.job.Durable;
 import dev.inlay.job.TaskFailure;
 import dev.inlay.job.internal.run.FailureMethod;
 import dev.inlay.job.internal.run.JobRegistry;
+import dev.inlay.spring.internal.Mocks;
 import java.lang.reflect.Type;
 import java.util.List;
 import java.util.stream.Collectors;
@@ -21,7 +22,7 @@ final class FailureMethods {
     static void register(List<ProxyRecorder.Target> methods, JobRegistry registry) {
         for (ProxyRecorder.Target method : methods) {
             String name = ((Durable) method.job().annotation()).onFailure();
-            if (!name.isEmpty()) {
+            if (!name.isEmpty() && !isHiddenByMock(name, method, methods)) {
                 ProxyRecorder.Target found = find(name, method, methods);
                 JsonCodec json = found.arguments().json();
                 registry.onFailure(
@@ -34,17 +35,17 @@ final class FailureMethods {
         }
     }
 
+    /** The mock of an interface has only the methods of that interface. */
+    private static boolean isHiddenByMock(String name, ProxyRecorder.Target method, List<ProxyRecorder.Target> all) {
+        return named(name, method, all).isEmpty()
+                && method.job().method().bean().getClass().getName().contains(Mocks.MARK);
+    }
+
     private static ProxyRecorder.Target find(String name, ProxyRecorder.Target method, List<ProxyRecorder.Target> all) {
         List<ResolvableType> expected = Stream.concat(method.arguments().types().stream(), Stream.of(TaskFailure.class))
                 .map(ResolvableType::forType)
                 .toList();
-        List<ProxyRecorder.Target> named = all.stream()
-                .filter(other -> other.job()
-                        .method()
-                        .beanName()
-                        .equals(method.job().method().beanName()))
-                .filter(other -> other.job().method().method().getName().equals(name))
-                .toList();
+        List<ProxyRecorder.Target> named = named(name, method, all);
         String signature = expected.stream()
                 .map(type -> type.toString().replaceAll("(\\w+[.$])+", ""))
                 .collect(Collectors.joining(", ", name + "(", ")"));
@@ -57,6 +58,17 @@ final class FailureMethods {
                                         ? "its bean has no method with that name and @Durable"
                                         : "that method has other parameters")
                                 + " (expected: @Durable " + signature + ")"));
+    }
+
+    private static List<ProxyRecorder.Target> named(
+            String name, ProxyRecorder.Target method, List<ProxyRecorder.Target> all) {
+        return all.stream()
+                .filter(other -> other.job()
+                        .method()
+                        .beanName()
+                        .equals(method.job().method().beanName()))
+                .filter(other -> other.job().method().method().getName().equals(name))
+                .toList();
     }
 
     private static boolean hasParameters(List<Type> actual, List<ResolvableType> expected) {

@@ -27,9 +27,6 @@ import org.springframework.util.ReflectionUtils;
  */
 record MockedBean(String name, Class<?> mockedType, Class<?> realClass) {
 
-    /** Part of the names of the classes that Mockito generates. The mock of a concrete class has that class itself, as a rule. */
-    static final String MARK = "$MockitoMock$";
-
     /**
      * @param mocks the generated classes, by the names of their beans
      * @param present the classes of all beans, which no mock has replaced
@@ -76,8 +73,7 @@ record MockedBean(String name, Class<?> mockedType, Class<?> realClass) {
     }
 
     /** The method of the mock that takes the place of a method of the real class. Null if there is none, or if the mock lacks its schedule. */
-    @Nullable
-    Method counterpartOf(Method real) {
+    @Nullable Method counterpartOf(Method real) {
         return Stream.concat(
                         Stream.of(mockedType.getMethods()),
                         Stream.of(ReflectionUtils.getAllDeclaredMethods(mockedType)))

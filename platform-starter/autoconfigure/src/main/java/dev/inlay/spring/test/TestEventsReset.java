@@ -1,10 +1,11 @@
 package dev.inlay.spring.test;
 
 import dev.inlay.annotation.InternalApi;
+import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.test.context.TestContext;
 import org.springframework.test.context.TestExecutionListener;
 
-/** Forgets the events of earlier tests, which use the same application. */
+/** Forgets the events and tasks of earlier tests, which use the same application. */
 @InternalApi
 public final class TestEventsReset implements TestExecutionListener {
 
@@ -12,6 +13,16 @@ public final class TestEventsReset implements TestExecutionListener {
     public void beforeTestMethod(TestContext context) {
         if (context.hasApplicationContext()) {
             context.getApplicationContext().getBeanProvider(TestEvents.class).ifAvailable(TestEvents::clear);
+            context.getApplicationContext().getBeanProvider(TestTasks.class).ifAvailable(TestTasks::clear);
+        }
+    }
+
+    @Override
+    public void afterTestMethod(TestContext context) {
+        if (context.hasApplicationContext()
+                && context.getApplicationContext() instanceof ConfigurableApplicationContext application
+                && application.isActive()) {
+            application.getBeanProvider(TestTasks.class).ifAvailable(TestTasks::deleteHeld);
         }
     }
 }

@@ -25,6 +25,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.ConcurrentHashMap;
@@ -60,6 +61,7 @@ public final class JobRegistry {
     private final OwnKeys ownKeys = new OwnKeys();
     private final SchedulerSupport support;
     private volatile @Nullable TaskRecorder recorder;
+    private volatile @Nullable TaskListener taskListener;
     private volatile @Nullable StoredContext context;
     private volatile @Nullable HistoryLimits history;
     private volatile @Nullable RunReporter reporter;
@@ -93,8 +95,7 @@ public final class JobRegistry {
         failureMethods.put(method, afterLastAttempt);
     }
 
-    @Nullable
-    FailureMethod failureMethodOf(String method) {
+    @Nullable FailureMethod failureMethodOf(String method) {
         return failureMethods.get(method);
     }
 
@@ -159,6 +160,15 @@ public final class JobRegistry {
 
     public void setRecorder(TaskRecorder recorder) {
         this.recorder = recorder;
+    }
+
+    public void setTaskListener(TaskListener listener) {
+        this.taskListener = listener;
+    }
+
+    /** Null outside of tests. */
+    public @Nullable TaskListener taskListener() {
+        return taskListener;
     }
 
     public void setContext(StoredContext context) {
@@ -403,6 +413,7 @@ public final class JobRegistry {
     /** Between two tests. */
     public Mono<Void> reset() {
         return withReporter(RunReporter::reset)
+                .doOnSuccess(done -> Optional.ofNullable(taskListener).ifPresent(TaskListener::clear))
                 .doOnSuccess(done -> methods.values().forEach(MethodRunner::reset));
     }
 

@@ -9,6 +9,7 @@ import static org.mockito.Mockito.verifyNoInteractions;
 import dev.inlay.job.BlockingJobClient;
 import dev.inlay.job.Durable;
 import dev.inlay.job.JobMethodStatus;
+import dev.inlay.job.TaskFailure;
 import dev.inlay.test.InlayTest;
 import dev.inlay.test.TestTime;
 import java.time.Duration;
@@ -53,11 +54,14 @@ class MockedDurableBeanTests {
     }
 
     static class SmtpMails implements Mails {
-        @Durable(attempts = 2, backoff = "1s")
+        @Durable(attempts = 2, backoff = "1s", onFailure = "giveUp")
         @Override
         public void send(long user) {
             throw new AssertionError("the real bean has run");
         }
+
+        @Durable
+        void giveUp(long user, TaskFailure failure) {}
 
         @Durable
         @Scheduled(fixedRateString = "1s")

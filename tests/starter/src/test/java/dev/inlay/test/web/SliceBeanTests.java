@@ -11,6 +11,7 @@ import dev.inlay.actor.ActorClient;
 import dev.inlay.job.BlockingJobClient;
 import dev.inlay.job.Durable;
 import dev.inlay.job.JobStatus;
+import dev.inlay.spring.test.TestTasks;
 import dev.inlay.state.BlockingStateClient;
 import dev.inlay.test.AutoConfigureInlay;
 import dev.inlay.test.TestTime;
@@ -161,7 +162,11 @@ class SliceBeanTests {
 
     @Test
     void aControllerUsesAMockedClientAndEnqueuesForAMockAndForAMissingBean(
-            @Autowired MockMvc web, @Autowired BlockingJobClient jobs, @Autowired TestTime time) throws Exception {
+            @Autowired MockMvc web,
+            @Autowired BlockingJobClient jobs,
+            @Autowired TestTime time,
+            @Autowired TestTasks tasks)
+            throws Exception {
         String receipt = web.perform(post("/orders"))
                 .andExpect(status().isOk())
                 .andReturn()
@@ -170,6 +175,7 @@ class SliceBeanTests {
         time.awaitIdle();
 
         verify(state).save("order", 7);
+        tasks.assertEnqueued(Receipts.class, receipts -> receipts.send(7));
         verify(invoices).print(7);
         assertThat(jobs.runs("PdfInvoices.print", 5)).hasSize(1);
         assertThat(jobs.status(receipt))

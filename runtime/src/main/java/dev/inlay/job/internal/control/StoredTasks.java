@@ -111,7 +111,7 @@ final class StoredTasks {
         Flux<String> prefixes = filter.methods().isEmpty()
                 ? Flux.just(QueueNames.PARKED_FOR_KEY + store.target())
                 : Flux.fromIterable(filter.methods())
-                        .map(method -> QueueNames.PARKED_FOR_KEY + JobKeys.methodTarget(store.target(), method) + "#");
+                        .map(method -> QueueNames.ofKeys(JobKeys.methodTarget(store.target(), method)));
         return prefixes.concatMap(prefix -> atMost(
                 JobListing.PAGE,
                 listing.inQueues(prefix, JobListing.PAGE + 1, withData).flatMapIterable(found -> found)));
@@ -278,7 +278,7 @@ final class StoredTasks {
 
     private TaskInfo describe(JobListing.Listed job, TaskState state, Instant time, @Nullable String runId) {
         Trigger trigger = job.trigger();
-        JobKey key = JobKeys.jobKey(trigger.name(), trigger.job().getMetadata());
+        JobKey key = trigger.jobKey();
         TaskText text = TaskText.of(trigger.name(), job.data(), filter.withArguments());
         FailureReport report = FailedJobs.reportOf(trigger);
         return new TaskInfo(

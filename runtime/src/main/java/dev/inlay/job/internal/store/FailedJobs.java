@@ -62,7 +62,7 @@ public final class FailedJobs {
     public static String methodOf(Trigger trigger) {
         return JobKeys.isMethodTarget(trigger.target())
                 ? JobKeys.methodOf(trigger.target())
-                : methodOf(JobKeys.jobKey(trigger.name(), trigger.job().getMetadata()));
+                : methodOf(trigger.jobKey());
     }
 
     /** The same as far as the name of the job tells. The reminders of an actor type count as one method. */
@@ -87,7 +87,7 @@ public final class FailedJobs {
     public static FailedTrigger listed(Trigger kept, Instant failed, ListedData data) {
         return new FailedTrigger(
                 idOf(kept.key()),
-                JobKeys.jobKey(kept.name(), kept.job().getMetadata()),
+                kept.jobKey(),
                 kept.progress().due(),
                 failed,
                 kept.progress().failures(),

@@ -2,6 +2,7 @@ package dev.inlay.job.internal.trigger;
 
 import dev.inlay.internal.schedule.Progress;
 import dev.inlay.protocol.internal.scheduler.NamedJob;
+import dev.inlay.scheduler.JobKey;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -61,6 +62,11 @@ public record Trigger(String key, long generation, String target, Progress progr
 
     public String name() {
         return job.getName();
+    }
+
+    /** The job as the runtime knows it. */
+    public JobKey jobKey() {
+        return JobKeys.jobKey(job.getName(), job.getMetadata());
     }
 
     /** Empty for a job that is due once. */

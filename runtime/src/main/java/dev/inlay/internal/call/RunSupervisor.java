@@ -1,5 +1,6 @@
 package dev.inlay.internal.call;
 
+import dev.inlay.internal.failure.StackTraces;
 import dev.inlay.time.TimeSource;
 import java.time.Duration;
 import java.util.List;
@@ -22,7 +23,7 @@ public final class RunSupervisor {
     private static final Duration CANCEL_INTERVAL = Duration.ofMillis(500);
 
     private static final Duration REPORT_AFTER = Duration.ofSeconds(10);
-    private static final int SHOWN_FRAMES = 20;
+    private static final int MAX_STACK_BYTES = 4_000;
 
     /** A thread that is in a method is certainly at work, but nobody may ever complete a stage. */
     private static final Duration STAGE_TIMEOUT = Duration.ofMinutes(5);
@@ -129,10 +130,7 @@ public final class RunSupervisor {
                 stop.reason().getMessage(),
                 thread == null
                         ? "Its future is not complete"
-                        : "It is at "
-                                + Stream.of(thread.getStackTrace())
-                                        .limit(SHOWN_FRAMES)
-                                        .toList());
+                        : "Its thread is " + StackTraces.of(thread, MAX_STACK_BYTES));
     }
 
     /** From now on, a failure costs nothing: beans and executors that are closing can cause any exception. */

@@ -1,23 +1,12 @@
 package dev.inlay.job.internal.run;
 
 import dev.inlay.error.ErrorMessages;
-import java.util.ArrayList;
-import java.util.Arrays;
-import java.util.List;
-import java.util.Objects;
-import java.util.stream.Collectors;
-import java.util.stream.Stream;
+import dev.inlay.internal.failure.StackTraces;
 
-/** An exception as the history keeps it. Each cause is shortened by itself, so that a deep stack does not push out the root cause. */
+/** An exception as the history and a failed trigger keep it. */
 final class FailureText {
 
-    private static final int MAX_CAUSES = 6;
-    private static final int MAX_MESSAGE = 1000;
-    private static final int MAX_FRAMES = 8;
-    private static final int MAX_FRAME = 250;
-
-    /** A chain of causes can be circular. */
-    private static final int MAX_SEARCHED = 100;
+    private static final int MAX_BYTES = 8_000;
 
     /** Leaves half of the reason of a failed trigger for the root cause. */
     private static final int MAX_WRAPPER = 150;
@@ -25,22 +14,7 @@ final class FailureText {
     private FailureText() {}
 
     static String of(Throwable failure) {
-        List<Throwable> chain = new ArrayList<>(Stream.iterate(failure, Objects::nonNull, Throwable::getCause)
-                .limit(MAX_SEARCHED)
-                .distinct()
-                .toList());
-        if (chain.size() > MAX_CAUSES) {
-            chain.subList(MAX_CAUSES - 1, chain.size() - 1).clear();
-        }
-        return chain.stream().map(FailureText::describe).collect(Collectors.joining("\nCaused by: "));
-    }
-
-    private static String describe(Throwable cause) {
-        return shorten(cause.toString(), MAX_MESSAGE)
-                + Arrays.stream(cause.getStackTrace())
-                        .limit(MAX_FRAMES)
-                        .map(frame -> "\n\tat " + shorten(frame.toString(), MAX_FRAME))
-                        .collect(Collectors.joining());
+        return StackTraces.of(failure, MAX_BYTES);
     }
 
     /** Does not split a character. */

@@ -1,5 +1,6 @@
 package dev.inlay.workflow.internal.typed;
 
+import dev.inlay.internal.failure.StackTraces;
 import com.google.protobuf.StringValue;
 import dev.inlay.codec.internal.Supertypes;
 import dev.inlay.protocol.internal.workflow.TaskFailureDetails;
@@ -22,7 +23,6 @@ public final class Failures {
     private static final int MAX_MESSAGE = 2_000;
 
     private static final int MAX_STACK_TRACE = 3_000;
-    private static final int MAX_FRAMES = 8;
     private static final int MAX_CAUSES = 5;
 
     private Failures() {}
@@ -108,24 +108,13 @@ public final class Failures {
     }
 
     public static TaskFailureDetails.Builder details(Throwable failure) {
-        StringBuilder trace = new StringBuilder();
-        Throwable cause = failure;
-        for (int depth = 0; cause != null && depth < MAX_CAUSES; depth++, cause = cause.getCause()) {
-            trace.append(
-                            depth == 0
-                                    ? cause.getClass().getName()
-                                    : "Caused by: " + cut(cause.toString(), MAX_MESSAGE / 4))
-                    .append('\n');
-            Stream.of(cause.getStackTrace())
-                    .filter(frame -> !frame.getClassName().startsWith(Failures.class.getPackageName()))
-                    .limit(MAX_FRAMES)
-                    .forEach(frame -> trace.append("\tat ").append(frame).append('\n'));
-        }
+        // The message has a field of its own.
+        String trace = StackTraces.of(failure.getClass().getName(), failure, MAX_STACK_TRACE);
         return TaskFailureDetails.newBuilder()
                 .setErrorType(typeOf(failure))
                 .addAllInlayErrorSuperclasses(superclassesOf(failure))
                 .setErrorMessage(messageWithCause(failure))
-                .setStackTrace(StringValue.of(cut(trace.toString(), MAX_STACK_TRACE)));
+                .setStackTrace(StringValue.of(trace));
     }
 
     /** Up to the first one of the JDK. None for a failure that stands for another class, or for a class that no deployment renames. */

@@ -94,7 +94,7 @@ groups:
         annotations:
           summary: "{{ $value }} replicas of {{ $labels.application }} have no lease in the cluster."
 
-      # The next three need the dashboard inside the application.
+      # The next four need the dashboard inside the application.
       - alert: InlayClusterMemberUnhealthy
         expr: max by (application) (inlay_cluster_warnings) > 0
         for: 5m
@@ -108,6 +108,13 @@ groups:
         labels: {severity: warning}
         annotations:
           summary: "{{ $value }} events wait in a subscription of {{ $labels.application }}."
+
+      - alert: InlayDeadLettersPileUp
+        expr: max by (application) (inlay_pubsub_dead_letters_kept) >= 1000
+        for: 15m
+        labels: {severity: warning}
+        annotations:
+          summary: "A subscription of {{ $labels.application }} has {{ $value }} dead letters."
 
       - alert: InlayWorkflowBacklog
         expr: max by (application) (inlay_workflow_backlog) >= 1000

@@ -31,12 +31,13 @@ final class DeadLetters {
     private final OwnDeadLetterTopic ownTopic;
     private final RateLimit keptLog;
 
-    DeadLetters(Subscription subscription, Publisher publisher, BlockContext context) {
+    /** @param keepsAll whether {@link OwnDeadLetters#TOPIC} has no limit in a database */
+    DeadLetters(Subscription subscription, Publisher publisher, boolean keepsAll, BlockContext context) {
         this.format = new DeadLetterFormat(publisher.appId(), subscription);
         this.subscription = subscription;
         this.publisher = publisher;
         this.context = context;
-        this.ownTopic = new OwnDeadLetterTopic(subscription, context.time());
+        this.ownTopic = new OwnDeadLetterTopic(subscription, keepsAll, context.time());
         this.keptLog = new RateLimit(Duration.ofMinutes(1), context.time());
     }
 

@@ -53,6 +53,7 @@ record DeliveryFactory(BlockContext context, Publisher publisher, EventReceiver 
     }
 
     DeadLetters deadLetters(Subscription subscription) {
-        return new DeadLetters(subscription, publisher, context);
+        boolean keepsAll = receiver instanceof AppReceiver methods && methods.handlers().keepsAllUndeliverable();
+        return new DeadLetters(subscription, publisher, keepsAll, context);
     }
 }

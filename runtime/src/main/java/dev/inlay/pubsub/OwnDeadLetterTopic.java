@@ -1,5 +1,6 @@
 package dev.inlay.pubsub;
 
+import dev.inlay.internal.concurrent.RateLimit;
 import dev.inlay.error.ErrorMessages;
 import dev.inlay.internal.deadletter.OwnDeadLetters;
 import dev.inlay.internal.deadletter.OwnDeadLetters.Place;
@@ -16,13 +17,10 @@ final class OwnDeadLetterTopic {
 
     private static final Logger LOG = LoggerFactory.getLogger(DeadLetters.class);
 
-    /** Nobody has asked for this topic, so a faulty producer must not fill the broker through it. */
-    private static final long MAX_MESSAGES = 10_000;
-
-    private static final long MAX_BYTES = 256L << 20;
-
     /** Measuring reads the whole topic, so a flood of faulty messages must not measure it for each of them. */
     private static final Duration FULL_FOR = Duration.ofSeconds(1);
+
+    private static final Duration GROWTH_INTERVAL = Duration.ofMinutes(10);
 
     /** The application may lack the rights for the topic, and its subscription must not be blocked for ever by that. */
     private static final Duration PATIENCE = Duration.ofMinutes(1);
@@ -30,16 +28,25 @@ final class OwnDeadLetterTopic {
     /** A failure that is older than this says nothing about the broker. Longer than the back-off of a redelivery. */
     private static final Duration FAILURE_MEMORY = Duration.ofMinutes(15);
 
+    private static final String KEEP_ALL =
+            "; with @Topic methods, inlay.defaults=3 or inlay.pubsub.keep-all-undeliverable=true removes the limit";
+
     private record Full(Usage usage, long measuredNanos) {}
 
     private record Failures(long firstNanos, long lastNanos) {}
 
     private final Subscription subscription;
     private final TimeSource time;
+    private final boolean keepsAll;
+    private final UndeliverableQuota quota = new UndeliverableQuota();
+    private final RateLimit growthChecks;
     private volatile @Nullable Full full;
     private volatile @Nullable Failures failures;
 
-    OwnDeadLetterTopic(Subscription subscription, TimeSource time) {
+    /** @param keepsAll whether the topic has no limit in a database */
+    OwnDeadLetterTopic(Subscription subscription, boolean keepsAll, TimeSource time) {
+        this.keepsAll = keepsAll;
+        this.growthChecks = new RateLimit(GROWTH_INTERVAL, time);
         this.subscription = subscription;
         this.time = time;
     }
@@ -53,8 +60,8 @@ final class OwnDeadLetterTopic {
         BrokerMessage addressed =
                 new BrokerMessage(topicPrefix + OwnDeadLetters.TOPIC, letter.data(), letter.metadata());
         if (OwnDeadLetters.placeOf(broker) == Place.TOPIC) {
-            return add(
-                    broker, addressed, measuredUsage(broker, addressed.topic()).defaultIfEmpty(new Usage(0, 0)));
+            Mono<Usage> usage = measuredUsage(broker, addressed.topic()).defaultIfEmpty(new Usage(0, 0));
+            return keepsAll ? addWithoutLimit(broker, addressed, usage) : add(broker, addressed, usage);
         }
         Failures known = failures;
         if (known != null && isRefusal(known) && isWithin(known.lastNanos(), PATIENCE)) {
@@ -65,6 +72,31 @@ final class OwnDeadLetterTopic {
                 .onErrorResume(this::failed);
     }
 
+    private Mono<Boolean> addWithoutLimit(MessageBroker broker, BrokerMessage letter, Mono<Usage> usage) {
+        return Mono.defer(() -> broker.createGroup(letter.topic(), Subscription.DEAD_LETTER_GROUP))
+                .then(Mono.defer(() -> broker.publish(letter)))
+                .timeout(DeadLetters.LIMIT, time.scheduler())
+                .doOnSuccess(kept -> reportGrowth(letter.topic(), usage))
+                .thenReturn(true);
+    }
+
+    /** The delivery does not wait for it, because measuring a large topic takes long. */
+    private void reportGrowth(String topic, Mono<Usage> usage) {
+        if (growthChecks.tryAcquire()) {
+            usage.filter(UndeliverableQuota::isFull)
+                    .subscribe(
+                            measured -> LOG.warn(
+                                    "The topic {} in {} keeps growing: it has {} dead letters and {} bytes, the latest from the topic {}"
+                                            + " (cure: replay or discard them on the dashboard's page Topics)",
+                                    topic,
+                                    subscription.pubsub(),
+                                    measured.messages(),
+                                    measured.bytes(),
+                                    subscription.topic()),
+                            error -> LOG.debug("The topic {} cannot be measured", topic, error));
+        }
+    }
+
     /** @param usage empty if the broker cannot keep dead letters for a replay */
     private Mono<Boolean> add(MessageBroker broker, BrokerMessage letter, Mono<Usage> usage) {
         Full known = full;
@@ -72,19 +104,18 @@ final class OwnDeadLetterTopic {
                 ? Mono.just(known.usage())
                 : Mono.defer(() -> broker.createGroup(letter.topic(), Subscription.DEAD_LETTER_GROUP))
                         .then(usage)
-                        .doOnNext(measured -> full = isFull(measured) ? new Full(measured, time.nanoTime()) : null);
+                        .doOnNext(measured -> full = UndeliverableQuota.isFull(measured) ? new Full(measured, time.nanoTime()) : null);
         return current.flatMap(measured -> {
-                    if (!isFull(measured)) {
-                        return broker.publish(letter).thenReturn(true);
+                    if (quota.hasRoom(measured)) {
+                        return broker.publish(letter)
+                                .doOnSuccess(kept -> quota.count(letter.data().length))
+                                .thenReturn(true);
                     }
                     LOG.error(
                             "A message of topic {} in {} is not kept, because the topic {} is full: it has {} messages and {} bytes"
-                                    + " (cure: replay or discard them, or give the subscription a deadLetterTopic)",
-                            subscription.topic(),
-                            subscription.pubsub(),
-                            letter.topic(),
-                            measured.messages(),
-                            measured.bytes());
+                                    + " (cure: replay or discard them, or give the subscription a deadLetterTopic{})",
+ subscription.topic(), subscription.pubsub(), letter.topic(), measured.messages(), measured.bytes(),
+ OwnDeadLetters.placeOf(broker) == Place.TOPIC ? KEEP_ALL : "");
                     return Mono.just(false);
                 })
                 .defaultIfEmpty(false)
@@ -100,10 +131,6 @@ final class OwnDeadLetterTopic {
         return Mono.defer(() -> broker.countWaiting(letter.topic(), Subscription.DEAD_LETTER_GROUP))
                 .map(count -> new Usage(count, count * letter.data().length))
                 .switchIfEmpty(measuredUsage(broker, letter.topic()));
-    }
-
-    private static boolean isFull(Usage usage) {
-        return usage.messages() >= MAX_MESSAGES || usage.bytes() >= MAX_BYTES;
     }
 
     private Mono<Boolean> failed(Throwable error) {

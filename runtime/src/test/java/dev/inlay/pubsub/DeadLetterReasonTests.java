@@ -1,5 +1,6 @@
 package dev.inlay.pubsub;
 
+import dev.inlay.internal.deadletter.DeadLetterMetadata;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
@@ -60,6 +61,14 @@ class DeadLetterReasonTests extends PubsubFixture {
     @Test
     void an_event_whose_data_have_another_type_says_so() {
         assertThat(reason("tea", PublishOptions.DEFAULT)).contains("tea", "Integer");
+    }
+
+    @Test
+    void a_reason_in_any_language_fits_into_a_header() {
+        String reason = DeadLetterMetadata.reason("für\r\n$1 東京 " + "😀".repeat(300));
+
+        assertThat(reason).matches("[ -~]{280,300}");
+        assertThat(DeadLetterMetadata.textOfReason(reason)).matches("für \\$1 東京 (😀)+");
     }
 
     @Test

@@ -1,5 +1,8 @@
 package dev.inlay.pubsub;
 
+import reactor.test.scheduler.VirtualTimeScheduler;
+import java.time.Duration;
+import dev.inlay.time.TimeSource;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
@@ -62,33 +65,78 @@ class UndeliverableMessageTests extends PubsubFixture {
     }
 
     private Mono<Void> delivery() {
+        return delivery("21.5");
+    }
+
+    private Mono<Void> delivery(String data) {
         await().atMost(LIMIT).until(() -> !handlers.isEmpty());
-        return handlers.get(0).handle(new BrokerMessage("orders", "21.5".getBytes(UTF_8), Map.of()));
+        return handlers.get(0).handle(new BrokerMessage("orders", data.getBytes(UTF_8), Map.of()));
+    }
+
+    private static Mono<Boolean> adding(OwnDeadLetterTopic topic, MessageBroker broker, int bytes) {
+        return Mono.defer(() -> topic.add(broker, "", new BrokerMessage("", new byte[bytes], Map.of())));
+    }
+
+    private static OwnDeadLetterTopic topicOf(String source, boolean keepsAll, TimeSource time) {
+        return new OwnDeadLetterTopic(
+                new Subscription("pubsub", source, List.of(), "", Map.of(), Subscription.Type.PROGRAMMATIC),
+                keepsAll,
+                time);
     }
 
     @ParameterizedTest
-    @CsvSource({"10000, 1", "1, 268435456"})
+    @CsvSource({"10000, 16777216", "1, 268435456"})
     void the_own_topic_of_a_broker_has_a_limit_of_messages_and_of_bytes(long messages, long bytes) throws IOException {
         MeterRegistry meters = new SimpleMeterRegistry();
         telemetry = ObservedTelemetry.of(ObservationRegistry.NOOP, Propagator.NOOP, meters);
         start("", WITHOUT_DEAD_LETTERS);
         try (LogLines log = new LogLines(DeadLetters.class)) {
-            Usage full = new Usage(messages, bytes);
-            for (Usage each : List.of(new Usage(9_999, (256 << 20) - 1), full, full)) {
-                usage = each;
-                delivery().block(LIMIT);
-                assertThat(topics()).containsExactly(OwnDeadLetters.TOPIC);
-            }
+            usage = new Usage(9_999, (256 << 20) - 1);
+            delivery("21.5" + " ".repeat(16 << 20)).block(LIMIT);
+            delivery().block(LIMIT);
+            usage = new Usage(messages, bytes);
+            delivery().repeat(1).blockLast(LIMIT);
 
-            assertThat(log.at(Level.ERROR)).hasSize(2).allMatch(line -> line.contains("inlay-undeliverable is full"));
+            assertThat(topics()).containsExactly(OwnDeadLetters.TOPIC, OwnDeadLetters.TOPIC);
+            assertThat(log.at(Level.ERROR))
+                    .hasSize(2)
+                    .allMatch(line -> line.contains("inlay-undeliverable is full") && line.contains("inlay.defaults=3"));
             assertThat(meters.get("inlay.pubsub.dead.letters").counter().count())
-                    .isOne();
+                    .isEqualTo(2);
 
             usage = new Usage(0, 0);
             await().atMost(LIMIT).until(() -> {
                 delivery().block(LIMIT);
-                return topics().size() > 1;
+                return topics().size() > 2;
             });
+        }
+    }
+
+    @Test
+    void the_flood_of_one_subscription_costs_another_one_no_message() {
+        MessageBroker broker = new KeepingBroker();
+        Mono<Boolean> mail = adding(topicOf("mails", false, TimeSource.system()), broker, 1)
+                .doOnNext(isKept -> usage = new Usage(published.size(), published.size()));
+
+        assertThat(mail.repeat(10_002).filter(isKept -> isKept).count().block(LIMIT))
+                .isEqualTo(10_000);
+        assertThat(adding(topicOf("payouts", false, TimeSource.system()), broker, 1)
+                        .block(LIMIT))
+                .isTrue();
+    }
+
+    @Test
+    void a_database_can_keep_all_messages_and_then_reports_their_growth() {
+        VirtualTimeScheduler clock = VirtualTimeScheduler.create();
+        Mono<Boolean> mail = adding(topicOf("mails", true, TimeSource.of(clock)), new KeepingBroker(), 1);
+        usage = new Usage(10_300, 1L << 30);
+        try (LogLines log = new LogLines(DeadLetters.class)) {
+            mail.repeat(1_099).blockLast(LIMIT);
+            clock.advanceTimeBy(Duration.ofMinutes(10));
+            mail.block(LIMIT);
+
+            assertThat(published).hasSize(1_101);
+            assertThat(log.at(Level.WARN)).hasSize(2).allMatch(line -> line.contains("10300 dead letters"));
         }
     }
 

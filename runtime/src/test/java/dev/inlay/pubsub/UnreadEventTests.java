@@ -167,6 +167,13 @@ class UnreadEventTests extends PubsubFixture implements RuleDirectory {
         others = Map.of();
     }
 
+    private void useUpTheReserveInAFullTopic() {
+        keptBefore = 10_000;
+        Flux.range(0, 1_000).concatMap(any -> delivery(WALLET)).blockLast(LIMIT);
+        assertThat(published).hasSize(1_000);
+        published.clear();
+    }
+
     private void assertIsLeft(String data) {
         assertThatThrownBy(() -> delivery(data).block(LIMIT)).isInstanceOf(HandBackException.class);
     }
@@ -239,8 +246,8 @@ class UnreadEventTests extends PubsubFixture implements RuleDirectory {
 
     @Test
     void aFullTopicDoesNotBlockTheSubscription() throws IOException {
-        keptBefore = 10_000;
         start("", "");
+        useUpTheReserveInAFullTopic();
 
         delivery(WALLET).block(LIMIT);
 
@@ -250,7 +257,7 @@ class UnreadEventTests extends PubsubFixture implements RuleDirectory {
     @Test
     void aBrokerThatRefusesTheTopicBlocksTheSubscriptionOnlyForAMinute() {
         VirtualTimeScheduler clock = VirtualTimeScheduler.create();
-        OwnDeadLetterTopic topic = new OwnDeadLetterTopic(subscription(), TimeSource.of(clock));
+        OwnDeadLetterTopic topic = new OwnDeadLetterTopic(subscription(), false, TimeSource.of(clock));
         Mono<Boolean> adding = Mono.defer(() -> topic.add(broker, "", message(WALLET)));
         full = OwnDeadLetters.TOPIC;
 
@@ -322,8 +329,8 @@ class UnreadEventTests extends PubsubFixture implements RuleDirectory {
 
     @Test
     void anEventOfAnotherVersionThatCannotBeKeptWaitsOnlyIfTheContractIsStrict() throws IOException {
-        keptBefore = 10_000;
         start("", "");
+        useUpTheReserveInAFullTopic();
         stop(deploy(ENTRY, WithConstant.class));
         delivery(WALLET).block(LIMIT);
 

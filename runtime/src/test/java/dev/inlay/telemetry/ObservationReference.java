@@ -39,9 +39,10 @@ final class ObservationReference {
             | `inlay.cluster.members` | gauge | | The instances of all applications in the member list that the replica has last read. It exists together with the previous gauge. |
             | `inlay.cluster.warnings` | gauge | | The problems that the replica has with its cluster. |
             | `inlay.pubsub.backlog` | gauge | | The events that wait in the subscription with the largest backlog, for all replicas together. It is `NaN` if no broker reports a backlog. |
+            | `inlay.pubsub.dead.letters.kept` | gauge | | The dead letters of the subscription that has the most, for all replicas together. It is `NaN` if no broker reports any. |
             | `inlay.workflow.backlog` | gauge | | The workflows that wait in the queue with the largest backlog, for all replicas together. It is `NaN` without queues. |
 
-            The last three exist only with [the dashboard inside the application](../dashboard.md#inside-your-application). A scrape starts their queries, at most
+            The last four exist only with [the dashboard inside the application](../dashboard.md#inside-your-application). A scrape starts their queries, at most
             every ten seconds, and gets the result of the previous ones. So they are `NaN` at the first scrape.
 
             [The outbox](../outbox.md) adds three gauges.

@@ -502,14 +502,22 @@ public record InlayProperties(
      * @param listener Settings of all methods with @Topic.
      * @param listeners Settings by the id of a @Topic, which defaults to the name of its topic. They override those of all
      *     methods.
+     * @param keepAllUndeliverable Whether SQLite, PostgreSQL and MySQL keep any number of events that @Topic methods cannot read.
+     *     Otherwise the topic inlay-undeliverable has a limit. Defaults to false, but to true with inlay.defaults=3.
      */
     public record Pubsub(
             @Nullable Boolean embedded,
             @DefaultValue Listener listener,
-            @DefaultValue Map<String, Listener> listeners) {
+            @DefaultValue Map<String, Listener> listeners,
+            @Nullable Boolean keepAllUndeliverable) {
 
         @ConstructorBinding
         public Pubsub {}
+
+        /** Settings with the limit for events that cannot be read. */
+        public Pubsub(@Nullable Boolean embedded, Listener listener, Map<String, Listener> listeners) {
+            this(embedded, listener, listeners, null);
+        }
 
         /** Settings without any for listeners. */
         public Pubsub(@Nullable Boolean embedded) {

@@ -1,5 +1,9 @@
 package dev.inlay.internal.deadletter;
 
+import java.util.stream.Collectors;
+import java.util.regex.Pattern;
+import java.util.regex.Matcher;
+import java.util.HexFormat;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
@@ -24,13 +28,32 @@ public final class DeadLetterMetadata {
     public static final List<String> NAMES = List.of(REASON, APP_ID, SOURCE_TOPIC, REQUEUED);
 
     private static final int MAX_REASON = 300;
+    private static final Pattern ESCAPE = Pattern.compile("\\\\u([0-9a-f]{4})");
 
     private DeadLetterMetadata() {}
 
-    /** The value of {@link #REASON}. Metadata can become headers, which must not contain everything. */
+    /** The value of {@link #REASON}. Metadata can become headers, so it has only printable ASCII, and Java's escapes for other letters. */
     public static String reason(String text) {
-        String ascii = text.replaceAll("[^\\x20-\\x7e]+", " ");
-        return ascii.substring(0, Math.min(ascii.length(), MAX_REASON));
+        StringBuilder ascii = new StringBuilder();
+        for (int letter : text.replaceAll("\\p{Cc}+", " ").codePoints().limit(MAX_REASON).toArray()) {
+            String escaped = letter < 0x80
+                    ? Character.toString(letter)
+                    : Character.toString(letter)
+                            .chars()
+                            .mapToObj(unit -> "\\u" + HexFormat.of().toHexDigits((char) unit))
+                            .collect(Collectors.joining());
+            if (ascii.length() + escaped.length() > MAX_REASON) {
+                break;
+            }
+            ascii.append(escaped);
+        }
+        return ascii.toString();
+    }
+
+    /** The text of a value of {@link #REASON}. */
+    public static String textOfReason(String reason) {
+        return ESCAPE.matcher(reason)
+                .replaceAll(escape -> Matcher.quoteReplacement(Character.toString(HexFormat.fromHexDigits(escape.group(1)))));
     }
 
     /** Whether the message is a dead letter, to which no time to live and no trimming applies. */

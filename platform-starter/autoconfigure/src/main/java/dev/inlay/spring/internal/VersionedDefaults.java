@@ -44,6 +44,7 @@ public final class VersionedDefaults implements ConfigurationPropertiesBindHandl
             new Change(3, "inlay.jobs.failed-retention", "forever"),
             new Change(3, "inlay.jobs.history.arguments", "true"),
             new Change(3, "inlay.jobs.follow-own-key", "true"),
+            new Change(3, "inlay.pubsub.keep-all-undeliverable", "true"),
             new Change(3, "inlay.workflows.exclusive-handlers", "true"),
             new Change(3, "inlay.workflows.strict-runs", "true"));
 

@@ -1,5 +1,6 @@
 package dev.inlay.dashboard.internal.page;
 
+import dev.inlay.internal.deadletter.DeadLetterMetadata;
 import com.fasterxml.jackson.databind.JsonNode;
 import java.time.DateTimeException;
 import java.time.Instant;
@@ -25,7 +26,7 @@ record DeadLetter(String id, String type, @Nullable Instant time, String reason,
                 event.path("id").asText(),
                 event.path("type").asText(),
                 time(event.path("time").asText()),
-                message.path("metadata").path("deadLetterReason").asText(),
+                DeadLetterMetadata.textOfReason(message.path("metadata").path(DeadLetterMetadata.REASON).asText()),
                 text.length() > MAX_DATA ? text.substring(0, MAX_DATA) + " …" : text);
     }
 

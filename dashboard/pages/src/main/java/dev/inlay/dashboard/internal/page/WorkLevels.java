@@ -21,9 +21,18 @@ public final class WorkLevels {
 
     /** The events that wait in the subscription with the largest backlog. Empty if no broker tells. */
     public Mono<Long> waitingEvents() {
+        return mostOfSubscriptions("waiting");
+    }
+
+    /** The dead letters of the subscription that has the most. Empty if no broker tells. */
+    public Mono<Long> deadLetters() {
+        return mostOfSubscriptions("deadLetters");
+    }
+
+    private Mono<Long> mostOfSubscriptions(String field) {
         return reads.subscriptions()
-                .filter(subscription -> subscription.has("waiting"))
-                .map(subscription -> subscription.path("waiting").asLong())
+                .filter(subscription -> subscription.has(field))
+                .map(subscription -> subscription.path(field).asLong())
                 .reduce(Math::max);
     }
 

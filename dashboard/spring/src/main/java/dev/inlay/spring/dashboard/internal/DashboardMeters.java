@@ -23,6 +23,9 @@ record DashboardMeters(Mono<WorkLevels> levels, TimeSource time) implements Mete
         Gauge.builder("inlay.pubsub.backlog", new Level(WorkLevels::waitingEvents))
                 .description("The events that wait in the subscription with the largest backlog")
                 .register(registry);
+        Gauge.builder("inlay.pubsub.dead.letters.kept", new Level(WorkLevels::deadLetters))
+                .description("The dead letters of the subscription that has the most")
+                .register(registry);
         Gauge.builder("inlay.workflow.backlog", new Level(WorkLevels::waitingWorkflows))
                 .description("The workflows that wait in the queue with the largest backlog")
                 .register(registry);

@@ -20,6 +20,7 @@ import java.util.concurrent.CountDownLatch;
 import org.springframework.boot.ApplicationArguments;
 import org.springframework.boot.ApplicationRunner;
 import org.springframework.stereotype.Component;
+import org.springframework.util.NumberUtils;
 
 /** Jobs in each state that the dashboard shows, and a full queue. */
 @Component
@@ -39,6 +40,15 @@ class Letters implements ApplicationRunner {
         jobs.enqueueAll(Letters.class, List.of("1@example.com", "2@example.com", "3@example.com"), Letters::send);
         jobs.enqueue(Letters.class, Letters::archive);
         jobs.enqueue(Letters.class, letters -> letters.send("<b>later</b>"), TaskOptions.after(Duration.ofDays(400)));
+        for (int order = 4710; order <= 4712; order++) {
+            int number = order;
+            TaskOptions labelled = TaskOptions.now().withLabel("Mail for order " + number);
+            jobs.enqueue(Letters.class, letters -> letters.confirm(number), labelled);
+        }
+        jobs.enqueue(
+                Letters.class,
+                letters -> letters.pay("DE02 1203"),
+                TaskOptions.now().withKey("payout-17"));
         jobs.schedule("remind-later", JobOptions.after(Duration.ofDays(2)));
         for (String id : List.of("1", "2", "3")) {
             jobs.schedule("remind-東京 +" + id, JobOptions.after(Duration.ofDays(1)));
@@ -51,6 +61,19 @@ class Letters implements ApplicationRunner {
         if (tried.add(address)) {
             throw new IllegalStateException("cannot send to " + address, new IOException("the mailbox is full"));
         }
+    }
+
+    @Durable(attempts = 1)
+    public void confirm(int order) {
+        if (order == 4711) {
+            // Spring's frames come first, as with a statement that fails.
+            NumberUtils.parseNumber("no postcode", Integer.class);
+        }
+    }
+
+    @Durable(backoff = "1h")
+    public void pay(String account) {
+        throw new IllegalStateException("the bank is closed");
     }
 
     @Durable

@@ -34,6 +34,18 @@ public record ClusterStatus(
     /**
      * @param address its internal port; null while that is not open
      * @param isServing whether it accepts calls of its app id
+     * @param instance its name in the history of jobs; empty if it does not tell
      */
-    public record Member(AppIdentity app, @Nullable PeerAddress address, boolean isServing, Set<String> actorTypes) {}
+    public record Member(
+            AppIdentity app,
+            @Nullable PeerAddress address,
+            boolean isServing,
+            Set<String> actorTypes,
+            String instance) {
+
+        /** A member that does not tell its name. */
+        public Member(AppIdentity app, @Nullable PeerAddress address, boolean isServing, Set<String> actorTypes) {
+            this(app, address, isServing, actorTypes, "");
+        }
+    }
 }

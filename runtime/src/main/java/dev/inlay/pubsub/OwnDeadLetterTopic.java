@@ -1,7 +1,7 @@
 package dev.inlay.pubsub;
 
-import dev.inlay.internal.concurrent.RateLimit;
 import dev.inlay.error.ErrorMessages;
+import dev.inlay.internal.concurrent.RateLimit;
 import dev.inlay.internal.deadletter.OwnDeadLetters;
 import dev.inlay.internal.deadletter.OwnDeadLetters.Place;
 import dev.inlay.internal.deadletter.OwnDeadLetters.Usage;
@@ -104,7 +104,8 @@ final class OwnDeadLetterTopic {
                 ? Mono.just(known.usage())
                 : Mono.defer(() -> broker.createGroup(letter.topic(), Subscription.DEAD_LETTER_GROUP))
                         .then(usage)
-                        .doOnNext(measured -> full = UndeliverableQuota.isFull(measured) ? new Full(measured, time.nanoTime()) : null);
+                        .doOnNext(measured -> full =
+                                UndeliverableQuota.isFull(measured) ? new Full(measured, time.nanoTime()) : null);
         return current.flatMap(measured -> {
                     if (quota.hasRoom(measured)) {
                         return broker.publish(letter)
@@ -114,8 +115,12 @@ final class OwnDeadLetterTopic {
                     LOG.error(
                             "A message of topic {} in {} is not kept, because the topic {} is full: it has {} messages and {} bytes"
                                     + " (cure: replay or discard them, or give the subscription a deadLetterTopic{})",
- subscription.topic(), subscription.pubsub(), letter.topic(), measured.messages(), measured.bytes(),
- OwnDeadLetters.placeOf(broker) == Place.TOPIC ? KEEP_ALL : "");
+                            subscription.topic(),
+                            subscription.pubsub(),
+                            letter.topic(),
+                            measured.messages(),
+                            measured.bytes(),
+                            OwnDeadLetters.placeOf(broker) == Place.TOPIC ? KEEP_ALL : "");
                     return Mono.just(false);
                 })
                 .defaultIfEmpty(false)

@@ -1,8 +1,8 @@
 package dev.inlay.pubsub;
 
-import dev.inlay.internal.deadletter.DeadLetterMetadata;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.inlay.internal.deadletter.DeadLetterMetadata;
 import java.io.IOException;
 import java.lang.reflect.Type;
 import java.time.Duration;

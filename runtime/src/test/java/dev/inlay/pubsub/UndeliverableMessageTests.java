@@ -1,8 +1,5 @@
 package dev.inlay.pubsub;
 
-import reactor.test.scheduler.VirtualTimeScheduler;
-import java.time.Duration;
-import dev.inlay.time.TimeSource;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
@@ -14,11 +11,13 @@ import dev.inlay.internal.deadletter.OwnDeadLetters;
 import dev.inlay.internal.deadletter.OwnDeadLetters.Usage;
 import dev.inlay.internal.delivery.MessagePosition;
 import dev.inlay.telemetry.ObservedTelemetry;
+import dev.inlay.time.TimeSource;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import io.micrometer.observation.ObservationRegistry;
 import io.micrometer.tracing.propagation.Propagator;
 import java.io.IOException;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CopyOnWriteArrayList;
@@ -26,6 +25,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import reactor.core.publisher.Mono;
+import reactor.test.scheduler.VirtualTimeScheduler;
 
 /** A message that is no CloudEvent reaches a subscription without dead letter topic. */
 class UndeliverableMessageTests extends PubsubFixture {
@@ -100,7 +100,8 @@ class UndeliverableMessageTests extends PubsubFixture {
             assertThat(topics()).containsExactly(OwnDeadLetters.TOPIC, OwnDeadLetters.TOPIC);
             assertThat(log.at(Level.ERROR))
                     .hasSize(2)
-                    .allMatch(line -> line.contains("inlay-undeliverable is full") && line.contains("inlay.defaults=3"));
+                    .allMatch(
+                            line -> line.contains("inlay-undeliverable is full") && line.contains("inlay.defaults=3"));
             assertThat(meters.get("inlay.pubsub.dead.letters").counter().count())
                     .isEqualTo(2);
 

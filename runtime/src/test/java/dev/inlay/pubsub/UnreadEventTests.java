@@ -274,7 +274,7 @@ class UnreadEventTests extends PubsubFixture implements RuleDirectory {
 
     @Test
     void aBrokerThatCannotCountGetsTheEventIfItKeepsDeadLetters() {
-        OwnDeadLetterTopic topic = new OwnDeadLetterTopic(subscription(), TimeSource.system());
+        OwnDeadLetterTopic topic = new OwnDeadLetterTopic(subscription(), false, TimeSource.system());
 
         assertThat(topic.add(new NotCountingBroker(), "", message(WALLET)).block(LIMIT))
                 .isTrue();

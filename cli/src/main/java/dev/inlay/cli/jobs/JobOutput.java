@@ -3,6 +3,7 @@ package dev.inlay.cli.jobs;
 import dev.inlay.cli.application.Cells;
 import dev.inlay.cli.application.Format;
 import dev.inlay.cli.application.JsonObject;
+import dev.inlay.cli.terminal.Json;
 import dev.inlay.cli.terminal.Terminal;
 import java.time.Instant;
 import java.util.LinkedHashMap;
@@ -30,6 +31,9 @@ final class JobOutput {
             objects.stream()
                     .filter(run -> run.has("failure") || run.has("log"))
                     .forEach(run -> printOutput(terminal, run));
+            objects.stream()
+                    .filter(task -> !task.text("stackTrace").isEmpty())
+                    .forEach(task -> printStackTrace(terminal, task));
         }
     }
 
@@ -44,11 +48,17 @@ final class JobOutput {
     private String cell(JsonObject object, String field) {
         String text = object.text(field);
         return switch (field) {
-            case "nextTime", "startTime", "failedTime", "lastSuccessTime" -> Cells.time(object.time(field));
+            case "time", "nextTime", "startTime", "failedTime", "lastSuccessTime" -> Cells.time(object.time(field));
             case "durationMillis" -> Cells.elapsed(Instant.EPOCH, Instant.ofEpochMilli(object.number(field)));
             case "progress" -> progress(object.object(field));
             case "failure" -> Cells.shortened(text.lines().findFirst().orElse(""));
             case "reason" -> format == Format.WIDE ? text : Cells.shortened(text);
+            case "arguments" -> {
+                String json = Json.write(object.fields().get(field));
+                yield format == Format.WIDE ? json : Cells.shortened(json);
+            }
+            case "total" -> text + (object.text("complete").equals("false") ? "+" : "");
+            case "methods" -> Cells.pairs(object.object(field).fields());
             default -> text;
         };
     }
@@ -66,6 +76,16 @@ final class JobOutput {
         run.objects("log").forEach(line -> terminal.out()
                 .println("  " + Cells.time(line.time("time")) + " "
                         + Cells.printable(line.text("level") + " " + line.text("message"))));
-        run.text("failure").lines().forEach(line -> terminal.out().println("  " + Cells.printable(line)));
+        printLines(terminal, run.text("failure"));
+    }
+
+    private static void printStackTrace(Terminal terminal, JsonObject task) {
+        terminal.out().println();
+        terminal.heading(Cells.printable(task.text(task.has("label") ? "label" : "name") + ":"));
+        printLines(terminal, task.text("stackTrace"));
+    }
+
+    private static void printLines(Terminal terminal, String text) {
+        text.lines().forEach(line -> terminal.out().println("  " + Cells.printable(line)));
     }
 }

@@ -27,6 +27,7 @@ public final class JobsCommand extends ApplicationCommand {
     private static final String ANY = "A job method, job or task.";
     private static final String ID = "An id from inlay jobs failed, or all.";
     private static final String LIMIT = "The most to show. Default: ${DEFAULT-VALUE}.";
+    private static final int MAX_FOUND = 10_000;
 
     /** Not a job of the application: the instances keep their declared schedules in it. */
     private static final String DECLARATIONS = "inlay.declared-jobs";
@@ -37,6 +38,10 @@ public final class JobsCommand extends ApplicationCommand {
 
     private interface Reader {
         void read(JsonObject response) throws FailedRequestException;
+    }
+
+    private interface Requests {
+        void send(JobRoutes routes) throws FailedRequestException;
     }
 
     public JobsCommand(Terminal terminal, Map<String, String> environment, Path workingDirectory) {
@@ -72,6 +77,58 @@ public final class JobsCommand extends ApplicationCommand {
                         "BACKLOG=backlog",
                         "RUNNING=running",
                         "LAST SUCCESS=lastSuccessTime"));
+    }
+
+    @Command(name = "search", description = "Finds tasks and jobs in every state, by key, label or other text.")
+    int search(
+            @Parameters(
+                            paramLabel = "TEXT",
+                            arity = "0..1",
+                            defaultValue = "",
+                            description = "A key, a label or its number, a name, or a part of one. Default: all.")
+                    String text,
+            @Mixin TaskQuery query,
+            @Option(names = "--limit", paramLabel = "N", defaultValue = "20", description = LIMIT) int limit,
+            @Option(
+                            names = "--page-token",
+                            paramLabel = "TOKEN",
+                            defaultValue = "",
+                            description = "Continue a list that --limit has ended.")
+                    String pageToken,
+            @Mixin JobOutput output) {
+        if (limit < 1 || limit > MAX_FOUND) {
+            throw invalid(new UsageException("--limit is " + limit + " (expected: from 1 to " + MAX_FOUND + ")"));
+        }
+        return call(routes -> {
+            TaskQuery.Results found = query.search(routes, text, limit, pageToken);
+            output.print(
+                    terminal(),
+                    found.tasks(),
+                    "STATE=state",
+                    "TIME=time",
+                    "LABEL=label",
+                    "ARGUMENTS=arguments",
+                    "NAME=name",
+                    "FAILED ATTEMPTS=failedAttempts",
+                    "FAILURE ID=failedId",
+                    "REASON=reason");
+            if (!found.nextPageToken().isEmpty()) {
+                terminal()
+                        .warning("There may be more. To continue, add --page-token "
+                                + Cells.printable(found.nextPageToken()));
+            }
+            if (!found.isComplete()) {
+                terminal()
+                        .warning(
+                                "Not all tasks were examined. A whole key, a whole label and the number in a label are found among all");
+            }
+        });
+    }
+
+    @Command(name = "count", description = "Counts the tasks and jobs in each state.")
+    int count(@Mixin TaskQuery query, @Mixin JobOutput output) {
+        return call(routes ->
+                output.print(terminal(), query.count(routes), "STATE=state", "COUNT=total", "METHODS=methods"));
     }
 
     @Command(name = "status", description = "Shows the state and the next due time of a job or task.")
@@ -207,9 +264,13 @@ public final class JobsCommand extends ApplicationCommand {
     }
 
     private int call(String verb, String path, Reader reader) {
+        return call(routes -> reader.read(routes.call(verb, path)));
+    }
+
+    private int call(Requests requests) {
         try {
             return execute((connection, id, namespace) -> {
-                reader.read(new JobRoutes(connection, id).call(verb, path));
+                requests.send(new JobRoutes(connection, id));
                 return 0;
             });
         } catch (UsageException e) {

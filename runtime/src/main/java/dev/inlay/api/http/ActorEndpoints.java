@@ -13,6 +13,7 @@ import dev.inlay.error.ActorError;
 import dev.inlay.error.CommonError;
 import dev.inlay.error.InlayException;
 import dev.inlay.internal.memory.BulkLimits;
+import dev.inlay.job.RawJobClient;
 import dev.inlay.message.InvokeRequest;
 import dev.inlay.message.InvokeResponse;
 import dev.inlay.message.MessageBody;
@@ -24,6 +25,7 @@ import dev.inlay.scheduler.ReminderSchedule;
 import dev.inlay.state.StoreOperation;
 import dev.inlay.state.StoreSet;
 import java.io.IOException;
+import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
@@ -37,9 +39,11 @@ final class ActorEndpoints implements HttpBlock {
 
     private static final int MAX_STUCK_TURNS = 100;
 
+    private final ApiBackend backend;
     private final RawActorClient actors;
 
     ActorEndpoints(ApiBackend backend) {
+        this.backend = backend;
         this.actors = backend.client(RawActorClient.class);
     }
 
@@ -139,10 +143,11 @@ final class ActorEndpoints implements HttpBlock {
 
     private Mono<InvokeResponse> getReminder(Call call) {
         return actors.getReminder(actor(call), call.parameter("name"))
-                .map(reminder -> Responses.json(200, Json.write(json -> write(json, reminder, false))));
+                .map(reminder -> Responses.json(200, Json.write(json -> write(json, reminder, false, null))));
     }
 
     private Mono<InvokeResponse> listReminders(Call call) {
+        boolean withNextTime = "true".equals(call.query("nextTime"));
         return BulkLimits.collect(
                         actors.listReminders(actor(call)),
                         reminder -> reminder.data().value().length)
@@ -150,14 +155,21 @@ final class ActorEndpoints implements HttpBlock {
                     json.writeStartObject();
                     json.writeArrayFieldStart("reminders");
                     for (Job reminder : reminders) {
-                        write(json, reminder, true);
+                        write(
+                                json,
+                                reminder,
+                                true,
+                                withNextTime
+                                        ? backend.client(RawJobClient.class).nextTime(reminder)
+                                        : null);
                     }
                     json.writeEndArray();
                     json.writeEndObject();
                 })));
     }
 
-    private static void write(JsonGenerator json, Job reminder, boolean withName) throws IOException {
+    private static void write(JsonGenerator json, Job reminder, boolean withName, @Nullable Instant next)
+            throws IOException {
         JobTarget.Actor target = (JobTarget.Actor) reminder.key().target();
         json.writeStartObject();
         if (withName) {
@@ -168,6 +180,7 @@ final class ActorEndpoints implements HttpBlock {
         writeIfPresent(json, "dueTime", reminder.dueTime());
         writeIfPresent(json, "period", ReminderSchedule.periodOf(reminder));
         writeIfPresent(json, "ttl", reminder.ttl());
+        writeIfPresent(json, "nextTime", next == null ? null : next.toString());
         json.writeEndObject();
     }
 

@@ -34,6 +34,9 @@ final class DashboardRoutes {
             "DeleteJob",
             "SummarizeJobs",
             "SearchJobs",
+            "SearchTasks",
+            "CountTasks",
+            "ListPausedJobs",
             "ListRunningJobs",
             "ListJobRuns",
             "ListFailedJobRuns",
@@ -59,7 +62,6 @@ final class DashboardRoutes {
     /** What the commands for workflows and jobs need besides. The Actuator endpoint was released without them. */
     private static final Set<String> COMMAND_NAMES = Set.of(
             "ListJobMethods",
-            "ListPausedJobs",
             "GetJobStatus",
             "CancelJob",
             WorkflowAdminEndpoints.START,

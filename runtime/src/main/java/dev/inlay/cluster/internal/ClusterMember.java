@@ -3,6 +3,7 @@ package dev.inlay.cluster.internal;
 import dev.inlay.cluster.ClusterStatus;
 import dev.inlay.component.AppIdentity;
 import dev.inlay.internal.contract.ContractMembers;
+import dev.inlay.internal.host.ProcessName;
 import dev.inlay.peer.NameResolver;
 import dev.inlay.peer.PeerAddress;
 import dev.inlay.peer.internal.RuleDirectory;
@@ -14,6 +15,7 @@ import java.time.Duration;
 import java.util.HashSet;
 import java.util.Map;
 import java.util.Set;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
@@ -43,6 +45,10 @@ final class ClusterMember implements Membership.Participant, MemberPlacement.Mem
     private final PeerProbes probes;
     private final MemberAdmission admission;
     private final boolean isClient;
+    private final ProcessName process = new ProcessName();
+
+    /** It is read once, because each change of a description has to be announced. */
+    private final AtomicReference<String> instance = new AtomicReference<>("");
 
     private volatile Consumer<PeerAddress> goneListener = address -> {};
     private volatile Function<PeerAddress, Mono<Void>> connect = address -> Mono.empty();
@@ -146,7 +152,11 @@ final class ClusterMember implements Membership.Participant, MemberPlacement.Mem
                 list.members().values().stream()
                         .map(MemberList.Entry::description)
                         .map(member -> new ClusterStatus.Member(
-                                member.app(), member.address(), member.isServing(), member.actorTypes()))
+                                member.app(),
+                                member.address(),
+                                member.isServing(),
+                                member.actorTypes(),
+                                member.instance()))
                         .toList(),
                 failure == null ? conflict : failure,
                 reachability.warning(),
@@ -191,7 +201,8 @@ final class ClusterMember implements Membership.Participant, MemberPlacement.Mem
                 types.isEmpty() ? null : probes.candidacy(reachability.withheld()),
                 isClient,
                 contracts.own(),
-                true);
+                true,
+                address == null ? "" : instance.updateAndGet(first -> first.isEmpty() ? process.get() : first));
     }
 
     private void assess(Set<String> types) {

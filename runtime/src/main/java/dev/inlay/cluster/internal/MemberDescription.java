@@ -28,6 +28,7 @@ import org.jspecify.annotations.Nullable;
  * @param isClient whether it will never host actors
  * @param contract the fingerprints of what it stores and handles; empty also for a release that does not announce them
  * @param sendsId whether its calls have its id; false for a release whose calls do not
+ * @param instance its name in the history of jobs; empty while its port is not open, and for a release that does not tell
  */
 record MemberDescription(
         AppIdentity app,
@@ -38,7 +39,8 @@ record MemberDescription(
         @Nullable Candidacy candidacy,
         boolean isClient,
         Set<String> contract,
-        boolean sendsId) {
+        boolean sendsId,
+        String instance) {
 
     /**
      * What a member contributes to the {@link HostElection}.
@@ -98,6 +100,9 @@ record MemberDescription(
         if (sendsId) {
             fields.put("sendsId", true);
         }
+        if (!instance.isEmpty()) {
+            fields.put("instance", instance);
+        }
         return new String(JsonCodec.standard().encode(fields), StandardCharsets.UTF_8);
     }
 
@@ -118,7 +123,8 @@ record MemberDescription(
                     candidacy(fields),
                     Boolean.TRUE.equals(fields.get("client")),
                     fields.get("contract") instanceof List<?> contract ? strings(contract) : Set.of(),
-                    Boolean.TRUE.equals(fields.get("sendsId")));
+                    Boolean.TRUE.equals(fields.get("sendsId")),
+                    fields.get("instance") instanceof String instance ? instance : "");
         }
         throw new IllegalArgumentException("the description of a member of the cluster cannot be read");
     }

@@ -1,13 +1,13 @@
 package dev.inlay.internal.deadletter;
 
-import java.util.stream.Collectors;
-import java.util.regex.Pattern;
-import java.util.regex.Matcher;
-import java.util.HexFormat;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
+import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 
 /** The metadata that the runtime adds to a dead letter. A broker keeps them, also if it drops other metadata. */
 public final class DeadLetterMetadata {
@@ -35,7 +35,8 @@ public final class DeadLetterMetadata {
     /** The value of {@link #REASON}. Metadata can become headers, so it has only printable ASCII, and Java's escapes for other letters. */
     public static String reason(String text) {
         StringBuilder ascii = new StringBuilder();
-        for (int letter : text.replaceAll("\\p{Cc}+", " ").codePoints().limit(MAX_REASON).toArray()) {
+        for (int letter :
+                text.replaceAll("\\p{Cc}+", " ").codePoints().limit(MAX_REASON).toArray()) {
             String escaped = letter < 0x80
                     ? Character.toString(letter)
                     : Character.toString(letter)
@@ -53,7 +54,8 @@ public final class DeadLetterMetadata {
     /** The text of a value of {@link #REASON}. */
     public static String textOfReason(String reason) {
         return ESCAPE.matcher(reason)
-                .replaceAll(escape -> Matcher.quoteReplacement(Character.toString(HexFormat.fromHexDigits(escape.group(1)))));
+                .replaceAll(escape ->
+                        Matcher.quoteReplacement(Character.toString(HexFormat.fromHexDigits(escape.group(1)))));
     }
 
     /** Whether the message is a dead letter, to which no time to live and no trimming applies. */

@@ -51,7 +51,8 @@ public final class StackTraces {
             enclosing = section.stack;
         }
         if (chain.stream().noneMatch(StackTraces::hasApplicationFrame)) {
-            // Reactor's block() throws the exception of another thread, and attaches the stack of its caller in this way.
+            // Reactor's block() throws the exception of another thread, and attaches the stack of its caller in this
+            // way.
             chain.stream()
                     .flatMap(cause -> Stream.of(cause.getSuppressed()))
                     .filter(StackTraces::hasApplicationFrame)

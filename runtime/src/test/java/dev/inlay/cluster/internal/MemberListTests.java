@@ -24,7 +24,8 @@ class MemberListTests {
                         null,
                         false,
                         Set.of(),
-                        true)
+                        true,
+                        "")
                 .toJson();
         MemberStore.Row row = new MemberStore.Row(
                 "other", description, new MemberStore.Acknowledgement(7, DrainingActors.write(busy)));

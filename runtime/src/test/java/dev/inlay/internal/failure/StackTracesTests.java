@@ -59,7 +59,9 @@ class StackTracesTests {
     void aDeepRecursionKeepsItsEntry() {
         Throwable failure = thrownIn(new StackOverflowError(), "com.shop.Tree*900 com.shop.Mails " + CALLERS);
 
-        assertThat(StackTraces.of(failure, ROOM).lines()).hasSizeLessThan(16).contains("\tat com.shop.Mails.m(F.java:7)");
+        assertThat(StackTraces.of(failure, ROOM).lines())
+                .hasSizeLessThan(16)
+                .contains("\tat com.shop.Mails.m(F.java:7)");
     }
 
     @Test

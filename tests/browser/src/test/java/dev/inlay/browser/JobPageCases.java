@@ -19,8 +19,10 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.openqa.selenium.By;
+import org.openqa.selenium.Keys;
 import org.openqa.selenium.StaleElementReferenceException;
 import org.openqa.selenium.WebElement;
+import org.openqa.selenium.interactions.Actions;
 
 /** The pages for jobs and queues, with the work of {@code Letters.java}. The application serves them itself. */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
@@ -82,11 +84,18 @@ abstract class JobPageCases {
     @Order(1)
     @ParameterizedTest
     @CsvSource({
-        "attention, /overview, 3 failed jobs, 1440, light",
+        "attention, /overview, 4 failed jobs, 1440, light",
         "jobs, /jobs, succeeded, 1440, light",
         "jobs, /jobs, succeeded, 390, dark",
         "jobs-recurring, /jobs?view=recurring, nightly, 1440, dark",
         "jobs-waiting, /jobs?view=waiting, Letters.send:, 1440, light",
+        "jobs-all, /jobs?view=all, Mail for order 4710, 1440, light",
+        "jobs-all, /jobs?view=all&text=order, Mail for order 4712, 390, dark",
+        "jobs-all-empty, /jobs?view=all&text=none, No job or task, 1440, light",
+        "jobs-scheduled, /jobs?view=scheduled, <b>later</b>, 1440, light",
+        "jobs-due-empty, /jobs?view=due&text=none, No due job, 1440, light",
+        "jobs-retrying, /jobs?view=retrying, payout-17, 1440, dark",
+        "jobs-succeeded, /jobs?view=succeeded&text=Letters.confirm, Mail for order 4710, 1440, light",
         "jobs-running, /jobs?view=running, 3 of 10, 1440, light",
         "jobs-failed, /jobs?view=failed, the mailbox is full, 1440, light",
         "jobs-failed, /jobs?view=failed, the mailbox is full, 1280, light",
@@ -119,7 +128,7 @@ abstract class JobPageCases {
         Collage picture = new Collage(1440, 1290);
 
         browser.show(1440, "light");
-        open("/overview", ".problem", "3 failed jobs", "failed workflow");
+        open("/overview", ".problem", "4 failed jobs", "failed workflow");
         picture.add(browser, "body", new Rectangle(0, 0, 1440, 330));
         browser.show(DashboardTests.NAVIGATION_WIDTH + 1440, "light");
         open("/jobs", "main", "Letters.collect", "succeeded");
@@ -146,6 +155,72 @@ abstract class JobPageCases {
         Samples.cli(home, "scheduler", "delete", "app/returns/remind-later", "--url", address)
                 .awaitSuccess();
         open("/jobs?view=waiting&text=remind-later", "#jobs", "No waiting job");
+    }
+
+    /** From the overview, as a user begins. */
+    private void search(String text) {
+        open("/overview", "h1", "Overview");
+        find("input[type=search]").sendKeys(text, Keys.ENTER);
+    }
+
+    @Order(4)
+    @Test
+    void whetherAMailWentOutTakesOneSearchAndItsFailingLineOneMoreClick() throws IOException {
+        browser.show(1440, "light");
+        search("4710");
+        awaitText("#jobs tbody tr", "Mail for order 4710", "succeeded");
+        search("4711");
+        awaitText("#jobs tbody tr", "Mail for order 4711", "failed", "no postcode");
+        assertThat(browser.texts("#jobs tbody tr")).hasSize(1);
+        browser.saveScreenshot("jobs-found");
+
+        find("#jobs tbody a").click();
+
+        awaitText("#failure", "at dev.inlay.samples.order.Letters.confirm(Letters.java:");
+        assertThat(browser.texts("h1")).containsExactly("Mail for order 4711");
+        browser.saveScreenshot("task-failed");
+        browser.assertFitForEveryone(1440);
+    }
+
+    @Order(4)
+    @Test
+    void theOverviewLeadsToTheTasksThatKeepFailingAndToTheirFailure() throws IOException {
+        open("/overview", ".problem", "Letters.pay of returns is failing");
+        find(".problem[href*=retrying]").click();
+        awaitText("#jobs tbody tr", "payout-17", "DE02 1203");
+        find("#jobs tbody a").click();
+
+        awaitText("main", "Next attempt", "the bank is closed", "Letters.pay(Letters.java:");
+        browser.saveScreenshot("task-retrying");
+    }
+
+    @Test
+    void anOpenListFollowsItsJobsExceptWhileARowIsSelected(@TempDir Path home) throws IOException {
+        open("/jobs?view=retrying&text=payout-17", "#jobs .badge", "retrying");
+        find("[name=item0]").click();
+        Samples.cli(home, "jobs", "pause", "Letters.pay", "--url", address).awaitSuccess();
+
+        await().atMost(LIMIT).until(() -> find("#held").isDisplayed());
+        assertThat(browser.texts("#jobs .badge")).containsExactly("retrying");
+
+        find("[name=item0]").click();
+        new Actions(browser.driver()).moveToElement(find("h1")).perform();
+        awaitText("#jobs .badge", "retrying|paused");
+        assertThat(Samples.cli(home, "jobs", "search", "payout-17", "--url", address)
+                        .awaitSuccess())
+                .contains("RETRYING", "DE02 1203");
+    }
+
+    @Test
+    void aPageSaysWhenItGetsNoUpdates() {
+        open("/overview", "h1", "Overview");
+        try {
+            browser.driver().manage().deleteAllCookies();
+
+            await().atMost(LIMIT).until(() -> find("#stale").isDisplayed());
+        } finally {
+            signIn();
+        }
     }
 
     @Test

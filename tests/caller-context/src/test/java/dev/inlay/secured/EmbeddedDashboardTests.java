@@ -246,6 +246,7 @@ class EmbeddedDashboardTests {
         assertThat(List.of("/workflow?app=shop&id=echo-1", "/state?key=order"))
                 .allSatisfy(path ->
                         assertThat(owner.get(path).body()).contains("card 4242").doesNotContain(PAYLOAD));
+        assertThat(owner.get("/jobs?view=all&text=card+4242").body()).contains(REASON);
         assertThat(owner.get("/overview").body()).contains("./jobs").doesNotContain("./topics", "Instances");
         assertThat(owner.get("/state").body()).doesNotContain(">order<");
         assertThat(owner.get("/state?list=true").body()).contains(">order<");
@@ -276,6 +277,8 @@ class EmbeddedDashboardTests {
                         "/workflow?app=shop&id=echo-1&format=json",
                         "/state?key=order",
                         FAILED + "&format=json",
+                        "/jobs?view=all&text=send",
+                        "/api?path=/v1.0-alpha1/jobs/-/tasks%3Farguments=true",
                         "/applications/shop?format=json",
                         "/api?path=/v1.0-alpha1/failed-triggers",
                         workflow,
@@ -284,6 +287,12 @@ class EmbeddedDashboardTests {
                         .as(path)
                         .contains("(hidden)")
                         .doesNotContain("card 4242"));
+        assertThat(List.of(
+                        "/jobs?view=all&text=card+4242",
+                        "/api?path=/v1.0-alpha1/jobs/-/tasks%3Farguments=true%26text=card%25204242"))
+                .allSatisfy(path -> assertThat(owner.get(path).body())
+                        .as("a search must not tell who has a value")
+                        .doesNotContain(REASON));
         assertThat(List.of("/v1.0/state/statestore/order", "/v1.0-alpha1/jobs/../../v1.0/state/statestore/order"))
                 .allSatisfy(path ->
                         assertThat(owner.get("/api?path=" + path).statusCode()).isEqualTo(400));

@@ -30,6 +30,9 @@ class LargeApplication {
 
         @Topic(name = "orders")
         void ordered(String order) {}
+
+        @Topic(name = "amounts")
+        void counted(Integer amount) {}
     }
 
     @Actor("Cart")

@@ -3,12 +3,20 @@ package dev.inlay.scale;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import dev.inlay.InlayRuntime;
+import dev.inlay.actor.RawActorClient;
 import dev.inlay.dashboard.internal.page.Dashboard;
+import dev.inlay.internal.host.HostNames;
 import dev.inlay.job.BlockingJobClient;
 import dev.inlay.job.JobClient;
 import dev.inlay.job.JobOptions;
+import dev.inlay.pubsub.PublishClient;
 import dev.inlay.scale.LargeApplication.Mails;
 import dev.inlay.scale.LargeApplication.Order;
+import dev.inlay.scheduler.Job;
+import dev.inlay.scheduler.JobData;
+import dev.inlay.scheduler.JobKey;
+import dev.inlay.scheduler.JobTarget;
 import dev.inlay.time.TimeSource;
 import dev.inlay.workflow.WorkflowClient;
 import io.micrometer.core.instrument.MeterRegistry;
@@ -23,8 +31,10 @@ import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.MethodOrderer.OrderAnnotation;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -32,9 +42,11 @@ import org.junit.jupiter.params.provider.MethodSource;
 import org.springframework.boot.SpringApplication;
 import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.jdbc.core.JdbcTemplate;
+import reactor.core.publisher.Flux;
 
 /** The pages of an application with a million jobs and a million workflows in PostgreSQL. */
 @Tag("slow")
+@TestMethodOrder(OrderAnnotation.class)
 class LargeTablesTests {
 
     private static final Duration LIMIT = Duration.ofMinutes(1);
@@ -69,6 +81,7 @@ class LargeTablesTests {
                 "--inlay.isolated=false",
                 "--inlay.cluster.store=postgresql",
                 "--inlay.workflows.queues.orders.concurrency=1",
+                "--inlay.pubsub.keep-all-undeliverable=true",
                 "--inlay.dashboard.enabled=true",
                 "--inlay.dashboard.token=" + TOKEN);
         addJobs();
@@ -177,6 +190,12 @@ class LargeTablesTests {
         "/jobs?view=waiting&text=remind-04, remind-0400000",
         "/jobs?view=waiting&text=send, send:",
         "/jobs?view=waiting&text=none, No waiting job",
+        "/jobs?view=scheduled, remind-0000001",
+        "/jobs?view=due, paused",
+        "/jobs?view=retrying, No retrying job",
+        "/jobs?view=succeeded, No succeeded job",
+        "/jobs?view=all&text=remind-0400000, scheduled",
+        "/jobs?view=all&text=order-4711, No job or task",
         "/jobs?view=running, No running job was found.",
         "/jobs?view=failed, No failed job",
         "/job?name=send, paused",
@@ -215,5 +234,49 @@ class LargeTablesTests {
                 .untilAsserted(() -> assertThat(Stream.of("workflow.backlog", "pubsub.backlog", "cluster.warnings")
                                 .map(name -> meters.get("inlay." + name).gauge().value()))
                         .containsExactly(2.0, 0.0, 0.0));
+    }
+
+    /** It comes last, because counting its dead letters reads them. */
+    @Test
+    @org.junit.jupiter.api.Order(Integer.MAX_VALUE)
+    void aFloodOfUnreadableEventsIsKeptAndHasAGauge() {
+        PublishClient events = application.getBean(PublishClient.class);
+        int flood = 10_300;
+
+        Flux.range(0, flood)
+                .flatMap(any -> events.publish("pubsub", "amounts", "no number"), 64)
+                .blockLast(LIMIT);
+
+        await().atMost(LIMIT.multipliedBy(3))
+                .until(() -> application
+                                .getBean(MeterRegistry.class)
+                                .get("inlay.pubsub.dead.letters.kept")
+                                .gauge()
+                                .value()
+                        == flood);
+    }
+
+    @Test
+    void aReminderShowsWhenItIsDue() throws Exception {
+        RawActorClient actors = application.getBean(InlayRuntime.class).client(RawActorClient.class);
+        actors.createReminder(
+                        new Job(
+                                new JobKey(new JobTarget.Actor("Cart", "8"), "expire"),
+                                null,
+                                "24h",
+                                null,
+                                null,
+                                JobData.NONE,
+                                null),
+                        true)
+                .block(LIMIT);
+
+        assertThat(get("/actors?actor=8")).containsPattern("(?s)expire.*<time");
+    }
+
+    @Test
+    void aMemberHasTheNameThatItsRunsHave() throws Exception {
+        assertThat(get("/applications/shop"))
+                .contains(HostNames.current() + ":" + ProcessHandle.current().pid());
     }
 }

@@ -161,6 +161,9 @@ class DashboardPagesTests {
                 "/actors",
                 "/jobs",
                 "/jobs?view=waiting&text=EVIL",
+                "/jobs?view=all&text=EVIL",
+                "/jobs?view=retrying",
+                "/job-run?name=EVIL&failure=7a",
                 "/jobs?view=running",
                 "/jobs?view=failed",
                 "/job?name=EVIL",
@@ -289,12 +292,12 @@ class DashboardPagesTests {
         assertThat(get(page).body()).contains("value=\"5f0c\"", "Retry all 2").doesNotContain(EVIL);
         String form = "app=" + encoded(EVIL) + "&token=" + formToken();
 
-        Reply retry = send(HttpMethod.POST, "/failed-triggers", ALLOWED, form + "&id=5f0c&action=retry");
-        send(HttpMethod.POST, "/failed-triggers", ALLOWED, form + "&action=discard");
-        Reply unknown = send(HttpMethod.POST, "/failed-triggers", ALLOWED, form);
+        Reply retry = send(HttpMethod.POST, "/jobs", ALLOWED, form + "&item=5f0c&action=retry");
+        send(HttpMethod.POST, "/jobs", ALLOWED, form + "&all=true&action=discard");
+        Reply unknown = send(HttpMethod.POST, "/jobs", ALLOWED, form + "&all=true");
 
-        assertThat(retry.location()).as(retry.body()).isEqualTo(page);
-        assertThat(unknown.body()).contains("The failed triggers remain");
+        assertThat(retry.location()).as(retry.body()).endsWith("&retried=1");
+        assertThat(unknown.body()).contains("Nothing has changed");
         assertThat(runtime.changes)
                 .containsExactly("POST /v1.0-alpha1/failed-triggers/5f0c", "DELETE /v1.0-alpha1/failed-triggers");
     }

@@ -128,6 +128,11 @@ final class HostileRuntime implements AutoCloseable {
     {"methods":[{"name":"%s","backlog":10000,"waitingSinceTime":"2020-01-01T00:00:00Z","jobs":[%s],"runs":[%s]}]}\
     """.formatted(TEXT, JOB, RUN);
                     case "/v1.0-alpha1/jobs/-/search" -> "{\"jobs\":[" + JOB + "],\"nextPageToken\":\"a&b\"}";
+                    case "/v1.0-alpha1/jobs/-/tasks" -> """
+    {"tasks":[{"name":"%s","method":"%1$s","state":"FAILED","time":"2030-01-31T08:00:03Z","key":"%1$s","label":"%1$s",
+     "arguments":["%1$s",12345678901234567.10],"failedId":"7a","reason":"%1$s","stackTrace":"%1$s"}],"complete":false}\
+    """.formatted(TEXT);
+                    case "/v1.0-alpha1/jobs/-/tasks/count" -> "{\"total\":1,\"methods\":{\"" + TEXT + "\":1}}";
                     case "/v1.0-alpha1/workflows/queues" -> """
     {"queues":[{"name":"%s","concurrency":2,"intervalMicros":1000,"waiting":3,"running":["%1$s"]},{"name":"keyed","perKey":1}]}\
     """.formatted(TEXT);

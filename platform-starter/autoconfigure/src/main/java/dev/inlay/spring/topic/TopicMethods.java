@@ -1,6 +1,5 @@
 package dev.inlay.spring.topic;
 
-import dev.inlay.spring.InlayProperties;
 import dev.inlay.InlayRuntime;
 import dev.inlay.annotation.InternalApi;
 import dev.inlay.app.AppChannel;
@@ -11,6 +10,7 @@ import dev.inlay.pubsub.Subscription;
 import dev.inlay.pubsub.Topic;
 import dev.inlay.pubsub.TopicRegistry;
 import dev.inlay.pubsub.internal.ListenerRegistry;
+import dev.inlay.spring.InlayProperties;
 import dev.inlay.spring.method.BeanMethod;
 import dev.inlay.spring.method.InvalidMethodException;
 import dev.inlay.spring.method.MethodKind;

@@ -3,6 +3,7 @@ package dev.inlay.job.internal.cluster;
 import com.google.protobuf.InvalidProtocolBufferException;
 import dev.inlay.component.AppIdentity;
 import dev.inlay.error.ErrorMessages;
+import dev.inlay.internal.actor.InternalActorTypes;
 import dev.inlay.job.internal.TaskTable;
 import dev.inlay.job.internal.delivery.JobCreation;
 import dev.inlay.job.internal.delivery.MethodOffer;
@@ -208,14 +209,28 @@ public final class ClusterJobScheduler extends StoreJobScheduler implements Task
     public Flux<Job> list(JobTarget target) {
         return super.list(target)
                 .collectList()
-                .delayUntil(found -> target instanceof JobTarget.Actor || found.isEmpty()
+                .delayUntil(found -> found.isEmpty() || !hasNextTimes(target)
                         ? Mono.empty()
-                        : call(jobs -> Flux.fromIterable(KeyRange.withoutTasks(prefix(target)))
-                                .concatMap(range -> jobs.scan(range.from(), found.size()))
+                        : call(jobs -> Flux.fromIterable(startsOf(target))
+                                .concatMap(start -> jobs.scan(start, found.size()))
                                 .concatMapIterable(page -> page)
                                 .collectList()
                                 .doOnNext(due -> remember(found, due))))
                 .flatMapIterable(found -> found);
+    }
+
+    /** They cost a query, which is left out for the lists that no person reads. */
+    private static boolean hasNextTimes(JobTarget target) {
+        return !(target instanceof JobTarget.Actor actor)
+                || (!actor.id().isEmpty() && !InternalActorTypes.contains(actor.type()));
+    }
+
+    private List<String> startsOf(JobTarget target) {
+        return target instanceof JobTarget.Actor
+                ? List.of(prefix(target))
+                : KeyRange.withoutTasks(prefix(target)).stream()
+                        .map(KeyRange::from)
+                        .toList();
     }
 
     private void remember(List<Job> jobs, List<Trigger> triggers) {

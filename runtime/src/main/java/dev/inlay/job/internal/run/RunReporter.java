@@ -5,7 +5,7 @@ import dev.inlay.internal.concurrent.Alarm;
 import dev.inlay.internal.concurrent.Limiter;
 import dev.inlay.internal.concurrent.QueueLimit;
 import dev.inlay.internal.concurrent.RateLimit;
-import dev.inlay.internal.host.HostNames;
+import dev.inlay.internal.host.ProcessName;
 import dev.inlay.job.JobRun;
 import dev.inlay.job.internal.control.ControlCall;
 import dev.inlay.job.internal.control.RunReport;
@@ -32,7 +32,6 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import reactor.core.publisher.Mono;
-import reactor.core.scheduler.Schedulers;
 
 /**
  * Reports the runs of this instance to the scheduler, once a second while there are some, and stops those that were cancelled. No job
@@ -60,7 +59,7 @@ final class RunReporter {
     private final Alarm alarm;
     private final RateLimit warnings;
     private final Deque<Ended> ended = new ArrayDeque<>();
-    private volatile String instance = withProcess(Objects.toString(System.getenv("HOSTNAME"), "localhost"));
+    private final ProcessName instance = new ProcessName();
     private long bytes;
 
     /** Null if it is not known what the scheduler has. */
@@ -84,12 +83,6 @@ final class RunReporter {
         this.reports = new Limiter("the reports of runs", 1, QueueLimit.STANDARD, time.detachedScheduler());
         this.alarm = new Alarm(this::ring, Duration.ZERO, time);
         this.warnings = new RateLimit(Duration.ofMinutes(1), time);
-        // The name service can take seconds.
-        Schedulers.boundedElastic().schedule(() -> instance = withProcess(HostNames.current()));
-    }
-
-    private static String withProcess(String host) {
-        return host + ":" + ProcessHandle.current().pid();
     }
 
     ActiveRun add(ActiveRun run) {
@@ -103,7 +96,7 @@ final class RunReporter {
     /** Returns the run as it has ended; null if it has not begun, or has no result. */
     @Nullable
     JobRun remove(ActiveRun run) {
-        JobRun last = run.snapshot(instance, RunLog.MAX_SIZE);
+        JobRun last = run.snapshot(instance.get(), RunLog.MAX_SIZE);
         JobRun result = last == null || last.state() == JobRun.State.RUNNING ? null : last;
         JobData data = run.job().data();
         TaskText text = result != null && result.state() == JobRun.State.SUCCEEDED
@@ -187,7 +180,7 @@ final class RunReporter {
         Map<String, Integer> waiting = new HashMap<>();
         long maxLogSize = MAX_RUNNING_LOGS / Math.max(1, active.size());
         for (ActiveRun run : active) {
-            JobRun snapshot = run.snapshot(instance, maxLogSize);
+            JobRun snapshot = run.snapshot(instance.get(), maxLogSize);
             if (snapshot == null) {
                 waiting.merge(run.method(), 1, Integer::sum);
             } else if (running.size() < MAX_RUNNING) {

@@ -1,8 +1,8 @@
 package dev.inlay.workflow.internal.typed;
 
-import dev.inlay.internal.failure.StackTraces;
 import com.google.protobuf.StringValue;
 import dev.inlay.codec.internal.Supertypes;
+import dev.inlay.internal.failure.StackTraces;
 import dev.inlay.protocol.internal.workflow.TaskFailureDetails;
 import dev.inlay.time.internal.FatalErrorException;
 import dev.inlay.workflow.WorkflowFailure;

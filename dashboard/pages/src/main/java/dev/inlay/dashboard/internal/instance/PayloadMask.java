@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.inlay.dashboard.internal.instance.RuntimeApi.Answer;
+import io.netty.handler.codec.http.QueryStringDecoder;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.Set;
@@ -42,7 +43,7 @@ public final class PayloadMask implements RuntimeTransport {
         boolean isStructured =
                 STRUCTURED.matcher(request.path().split("\\?", 2)[0]).matches();
         return transport
-                .exchange(request)
+                .exchange(withoutArguments(request))
                 // A history has megabytes.
                 .publishOn(Schedulers.boundedElastic())
                 .map(answer -> answer.isError() || answer.body().length == 0
@@ -50,10 +51,26 @@ public final class PayloadMask implements RuntimeTransport {
                         : new Answer(answer.status(), isStructured ? masked(answer.body()) : HIDDEN_JSON, null));
     }
 
+    /** A search in the arguments of tasks would reveal them by its results. Of two equal parameters, a runtime reads the first. */
+    private static Request withoutArguments(Request request) {
+        QueryStringDecoder address = new QueryStringDecoder(request.path());
+        if (!address.path().contains("/tasks")) {
+            return request;
+        }
+        String path = address.rawPath() + "?arguments=false&" + address.rawQuery();
+        return new Request(
+                request.method(), request.address(), path, request.headers(), request.body(), request.timeout());
+    }
+
     private byte[] masked(byte[] body) {
         try {
             JsonNode document = json.readTree(body);
             mask(document);
+            document.path("tasks").forEach(task -> {
+                if (task instanceof ObjectNode fields) {
+                    fields.put("arguments", HIDDEN);
+                }
+            });
             return json.writeValueAsBytes(document);
         } catch (IOException notJson) {
             return HIDDEN_JSON;

@@ -55,8 +55,8 @@ final class ActorPage {
     /** A value in the state of the actor, as JSON with indentation. */
     record Value(String key, String text) {}
 
-    /** A reminder in the words of Dapr's API; a field that is not set is empty. */
-    record Reminder(String name, String dueTime, String period, String ttl, String data) {}
+    /** A reminder in the words of Dapr's API; a field that is not set is empty, and so is the next time if only a scheduler knows it. */
+    record Reminder(String name, String nextTime, String dueTime, String period, String ttl, String data) {}
 
     private record Host(Viewer viewer, InstanceState state, String type, FailedReads failed) {}
 
@@ -179,7 +179,8 @@ final class ActorPage {
         return host.failed()
                 .attempt(
                         "The reminders",
-                        runtimes.get(host.viewer(), host.state().instance(), path(host, id) + "/reminders"))
+                        runtimes.get(
+                                host.viewer(), host.state().instance(), path(host, id) + "/reminders?nextTime=true"))
                 .map(answer -> {
                     List<Reminder> reminders = new ArrayList<>();
                     answer.path("reminders").forEach(reminder -> reminders.add(reminder(reminder)));
@@ -195,6 +196,7 @@ final class ActorPage {
     private static Reminder reminder(JsonNode reminder) {
         return new Reminder(
                 reminder.path("name").asText(),
+                reminder.path("nextTime").asText(),
                 reminder.path("dueTime").asText(),
                 reminder.path("period").asText(),
                 reminder.path("ttl").asText(),

@@ -61,7 +61,7 @@ final class ApplicationPage {
             List<Member> members) {}
 
     /** @param isSelf whether it has answered */
-    record Member(String appId, String address, boolean isSelf, boolean isServing, int actorTypes) {}
+    record Member(String appId, String instance, String address, boolean isSelf, boolean isServing, int actorTypes) {}
 
     /** A component, or another resource with its kind as type. */
     record Resource(String name, String type, String version, boolean isUsable) {}
@@ -91,11 +91,9 @@ final class ApplicationPage {
                                 .defaultIfEmpty(List.of()),
                         failed.attempt(
                                         "The failed jobs and reminders",
-                                        ask(
-                                                viewer,
-                                                instances,
-                                                FailedTriggers.PATH + "?limit=" + MAX_FAILED_TRIGGERS,
-                                                FailedTriggers::read))
+                                        FailedTriggers.read(
+                                                new TaskApi(id, path -> ask(viewer, instances, path, answer -> answer)),
+                                                MAX_FAILED_TRIGGERS))
                                 .defaultIfEmpty(FailedTriggers.NONE),
                         !runtimes.api().isSingleApplication()
                                 ? Mono.just(List.<Member>of())
@@ -175,6 +173,7 @@ final class ApplicationPage {
         answer.path("items")
                 .forEach(member -> members.add(new Member(
                         member.path("appId").asText(),
+                        member.path("instance").asText(),
                         member.path("address").asText(),
                         member.path("self").asBoolean(),
                         member.path("serving").asBoolean(true),

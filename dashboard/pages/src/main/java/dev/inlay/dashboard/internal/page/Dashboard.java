@@ -65,14 +65,14 @@ public final class Dashboard {
                         .switchIfEmpty(Mono.error(
                                 () -> new Page.NotFoundException("There is a control plane on Kubernetes only.")))),
                 new Page("/search", "search", parameters -> Mono.fromSupplier(() -> search.model(parameters))),
-                new Page(JobListPage.PATH, "jobs", new JobListPage(applications)::model),
+                Page.ofList(JobListPage.PATH, "jobs", new JobListPage(applications)::model),
                 new Page(JobPage.PATH, "job", new JobPage(applications, time)::model),
                 new Page(JobRunPage.PATH, "job-run", new JobRunPage(applications)::model),
                 new Page(QueuePage.PATH, "queues", new QueuePage(applications)::model),
-                new Page(OutboxPage.PATH, "outbox", outbox::model),
+                Page.ofList(OutboxPage.PATH, "outbox", outbox::model),
                 new Page("/state", "state", state::model),
                 new Page(TopicPage.PATH, "topics", parameters -> topics.model(parameters.viewer())),
-                new Page(WorkflowListPage.PATH, "workflows", new WorkflowListPage(workflows, time, zone)::model),
+                Page.ofList(WorkflowListPage.PATH, "workflows", new WorkflowListPage(workflows, time, zone)::model),
                 new Page(WorkflowPage.PATH, "workflow", new WorkflowPage(workflows, traces, time)::model),
                 new Page("/traces", "traces", parameters -> Mono.fromSupplier(() -> tracePages.find(parameters))),
                 new Page(
@@ -86,7 +86,6 @@ public final class Dashboard {
                 List.of(
                         new Form("/state", "state", state::change),
                         new Form(TopicPage.PATH, "topics", topics::change),
-                        new Form(FailedTriggerForm.PATH, "message", new FailedTriggerForm(applications)::submit),
                         new Form(WorkflowPage.PATH, "message", new WorkflowForm(workflows, json)::submit),
                         new Form(JobListPage.PATH, "message", new JobForm(applications)::submit),
                         new Form(OutboxPage.PATH, "message", outbox::change),

@@ -1,7 +1,7 @@
 package dev.inlay.dashboard.internal.page;
 
-import dev.inlay.internal.deadletter.DeadLetterMetadata;
 import com.fasterxml.jackson.databind.JsonNode;
+import dev.inlay.internal.deadletter.DeadLetterMetadata;
 import java.time.DateTimeException;
 import java.time.Instant;
 import org.jspecify.annotations.Nullable;
@@ -26,7 +26,8 @@ record DeadLetter(String id, String type, @Nullable Instant time, String reason,
                 event.path("id").asText(),
                 event.path("type").asText(),
                 time(event.path("time").asText()),
-                DeadLetterMetadata.textOfReason(message.path("metadata").path(DeadLetterMetadata.REASON).asText()),
+                DeadLetterMetadata.textOfReason(
+                        message.path("metadata").path(DeadLetterMetadata.REASON).asText()),
                 text.length() > MAX_DATA ? text.substring(0, MAX_DATA) + " …" : text);
     }
 

@@ -4,18 +4,23 @@ import com.fasterxml.jackson.databind.JsonNode;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
+import reactor.core.publisher.Mono;
 
 /**
  * The triggers of an application's jobs and reminders whose attempts are used up.
  *
+ * @param isComplete false if the runtime has stopped counting
+ * @param methods their numbers by method; empty if the runtime does not tell
  * @param latest the newest ones
  */
-record FailedTriggers(long count, List<Trigger> latest) {
+record FailedTriggers(long count, boolean isComplete, Map<String, Long> methods, List<Trigger> latest) {
 
     static final String PATH = "/v1.0-alpha1/failed-triggers";
-    static final FailedTriggers NONE = new FailedTriggers(0, List.of());
+    static final FailedTriggers NONE = new FailedTriggers(0, true, Map.of(), List.of());
 
     private static final Pattern WORD = Pattern.compile("status \\d{3}\\b|'[^']*'|\"[^\"]*\"|[^\\s,]+");
     private static final Pattern VALUE = Pattern.compile("^['\"]|[\\d@]");
@@ -43,8 +48,29 @@ record FailedTriggers(long count, List<Trigger> latest) {
         }
     }
 
-    /** @param answer what the runtime says */
-    static FailedTriggers read(JsonNode answer) {
+    /** The route for failed triggers counts all of them, so a search replaces it if there are too many to count. */
+    static Mono<FailedTriggers> read(TaskApi api, int limit) {
+        return api.countIfPossible("failed")
+                .flatMap(count -> count.isComplete()
+                        ? api.runtime()
+                                .apply(PATH + "?limit=" + limit)
+                                .map(answer -> new FailedTriggers(
+                                        answer.path("total").asLong(), true, count.methods(), triggersIn(answer)))
+                        : api.search("failed", "", "", limit)
+                                .map(found -> new FailedTriggers(
+                                        count.total(),
+                                        false,
+                                        count.methods(),
+                                        found.tasks().stream()
+                                                .map(Task::toTrigger)
+                                                .toList())));
+    }
+
+    Optional<Trigger> find(String id) {
+        return latest.stream().filter(trigger -> trigger.id().equals(id)).findFirst();
+    }
+
+    private static List<Trigger> triggersIn(JsonNode answer) {
         List<Trigger> triggers = new ArrayList<>();
         for (JsonNode trigger : answer.path("triggers")) {
             triggers.add(new Trigger(
@@ -62,7 +88,7 @@ record FailedTriggers(long count, List<Trigger> latest) {
                             : null,
                     argumentsOf(trigger)));
         }
-        return new FailedTriggers(answer.path("total").asLong(), triggers);
+        return triggers;
     }
 
     private static String argumentsOf(JsonNode trigger) {

@@ -5,6 +5,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import dev.inlay.dashboard.internal.viewer.Viewer;
 import java.time.Instant;
 import java.util.List;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import reactor.core.publisher.Mono;
 
@@ -111,8 +112,15 @@ record JobApi(ApplicationApi api, Viewer viewer, String app) {
                 .next();
     }
 
+    /** Those that a search has found with a task, or else those of the stored job. The text is empty if there are none. */
+    Mono<String> arguments(String name, Optional<Task> task) {
+        return Mono.justOrEmpty(task.map(Task::arguments).filter(found -> !found.isEmpty()))
+                .switchIfEmpty(Mono.defer(() -> find(name)).flatMap(job -> arguments(name)))
+                .defaultIfEmpty("");
+    }
+
     /** The data of a stored job as text. Empty if the job has none. */
-    Mono<String> arguments(String name) {
+    private Mono<String> arguments(String name) {
         return get(pathOf(name))
                 .map(job -> job.path("data"))
                 .map(data -> data.path("@type").asText().endsWith("google.protobuf.Value") ? data.path("value") : data)
@@ -135,7 +143,16 @@ record JobApi(ApplicationApi api, Viewer viewer, String app) {
     }
 
     Mono<FailedTriggers> failed(int limit) {
-        return get(FailedTriggers.PATH + "?limit=" + limit).map(FailedTriggers::read);
+        return FailedTriggers.read(tasks(), limit);
+    }
+
+    /** The names of the methods, jobs and tasks that are paused. */
+    Mono<List<String>> paused() {
+        return get(JOBS + "-/paused").map(answer -> api.listOf(answer.path("paused"), String.class));
+    }
+
+    TaskApi tasks() {
+        return new TaskApi(app, this::get);
     }
 
     private Mono<JsonNode> get(String path) {

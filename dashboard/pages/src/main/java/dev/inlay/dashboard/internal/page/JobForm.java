@@ -1,5 +1,6 @@
 package dev.inlay.dashboard.internal.page;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import io.netty.handler.codec.http.HttpMethod;
 import java.time.Instant;
 import java.util.List;
@@ -9,7 +10,7 @@ import org.slf4j.LoggerFactory;
 import reactor.core.publisher.Flux;
 import reactor.core.publisher.Mono;
 
-/** Changes the jobs, methods, runs or failed triggers that a form has in its fields {@code item…}, or all failed triggers of one cause. */
+/** Changes the jobs, methods, runs or failed triggers that a form has in its fields {@code item…}, all failed triggers, or those of one cause. */
 record JobForm(ApplicationApi api) {
 
     private static final Logger LOG = LoggerFactory.getLogger(JobForm.class);
@@ -25,19 +26,26 @@ record JobForm(ApplicationApi api) {
         if (!ACTIONS.contains(action)) {
             return Mono.just(message(0, "The form has no action (expected: one of " + ACTIONS + ").", back));
         }
+        boolean isOfFailures = action.equals("retry") || action.equals("discard");
+        if (isOfFailures && form.text("all").equals("true")) {
+            return send(jobs, action, "all failed triggers", FailedTriggers.PATH)
+                    .<Object>map(answer ->
+                            confirmed(back, action, answer.path("triggers").asLong()))
+                    .onErrorResume(error ->
+                            Mono.just(new Message("Failures may remain", String.valueOf(error.getMessage()), back)));
+        }
         AtomicInteger changed = new AtomicInteger();
         // Read before the first change, which removes its trigger from the list.
-        Mono<FailedTriggers> failed = action.equals("retry") || action.equals("discard")
-                ? jobs.failed(JobApi.MAX_LISTED).cache()
-                : Mono.empty();
+        Mono<FailedTriggers> failed =
+                isOfFailures ? jobs.failed(JobApi.MAX_LISTED).cache() : Mono.empty();
         return items(failed, form)
                 .concatMap(item -> checkEffect(jobs, action, item)
-                        .then(subject(failed, item))
+                        .then(subject(jobs, failed, item))
                         .flatMap(subject -> change(jobs, action, item, subject)))
                 .doOnNext(isChanged -> changed.addAndGet(isChanged ? 1 : 0))
                 .count()
                 .map(selected -> selected > 0 && selected == changed.get()
-                        ? (action.equals("retry") ? back + "&retried=" + selected : back)
+                        ? confirmed(back, action, selected)
                         : message(
                                 changed.get(),
                                 selected == 0
@@ -48,9 +56,13 @@ record JobForm(ApplicationApi api) {
                 .onErrorResume(error -> Mono.just(message(changed.get(), String.valueOf(error.getMessage()), back)));
     }
 
+    private static String confirmed(String back, String action, long changed) {
+        return action.equals("retry") ? back + "&retried=" + changed : back;
+    }
+
     private static Flux<String> items(Mono<FailedTriggers> failed, Parameters form) {
         if (form.isSet("cause") && List.of("retry", "discard").contains(form.text("action"))) {
-            return failed.flatMapIterable(all -> JobListPage.matching(all, form))
+            return failed.flatMapIterable(all -> FailureList.matching(all, form))
                     // Not those that have failed since the page was shown.
                     .filter(trigger -> !trigger.failed().isAfter(Instant.parse(form.text("until"))))
                     .map(FailedTriggers.Trigger::id);
@@ -63,10 +75,10 @@ record JobForm(ApplicationApi api) {
     }
 
     /** For the log, which would otherwise have only the id of a failed trigger. */
-    private static Mono<String> subject(Mono<FailedTriggers> failed, String item) {
-        return failed.flatMapIterable(FailedTriggers::latest)
-                .filter(trigger -> trigger.id().equals(item))
-                .next()
+    private static Mono<String> subject(JobApi jobs, Mono<FailedTriggers> failed, String item) {
+        return failed.flatMap(newest -> Mono.justOrEmpty(newest.find(item))
+                        .switchIfEmpty(
+                                Mono.defer(() -> jobs.tasks().failure(item)).map(Task::toTrigger)))
                 .map(trigger -> trigger.actor().isEmpty()
                         ? "the job '" + trigger.name() + "'"
                         : "the reminder '" + trigger.name() + "' of " + trigger.actor())
@@ -102,6 +114,12 @@ record JobForm(ApplicationApi api) {
                     case "delete" -> JobApi.pathOf(item);
                     default -> JobApi.pathOf(item) + "/" + action;
                 };
+        return send(jobs, action, subject, path)
+                .map(answer -> answer.path("found").asBoolean(true)
+                        && answer.path("triggers").asInt(1) > 0);
+    }
+
+    private Mono<JsonNode> send(JobApi jobs, String action, String subject, String path) {
         HttpMethod method = action.equals("delete") || action.equals("discard") ? HttpMethod.DELETE : HttpMethod.POST;
         return api.send(jobs.viewer(), jobs.app(), method, path, null)
                 // The path is encoded, so a name cannot forge a line of the log.
@@ -112,9 +130,7 @@ record JobForm(ApplicationApi api) {
                         subject,
                         jobs.app(),
                         method,
-                        path))
-                .map(answer -> answer.path("found").asBoolean(true)
-                        && answer.path("triggers").asInt(1) > 0);
+                        path));
     }
 
     private static Object message(int changed, String text, String back) {

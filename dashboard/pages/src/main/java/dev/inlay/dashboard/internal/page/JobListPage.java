@@ -1,24 +1,30 @@
 package dev.inlay.dashboard.internal.page;
 
-import java.time.Instant;
-import java.util.Comparator;
 import java.util.List;
-import java.util.Locale;
+import java.util.Map;
 import java.util.Set;
 import java.util.function.BiFunction;
-import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import reactor.core.publisher.Flux;
 import reactor.core.publisher.Mono;
 
-/** The job methods of an application, or its recurring, waiting, running or failed jobs. */
+/** The job methods of an application, or its jobs and tasks: by state, by name, or those that a search finds. */
 record JobListPage(ApplicationApi api) {
 
     static final String PATH = "/jobs";
-    private static final List<String> VIEWS = List.of("methods", "recurring", "waiting", "running", "failed");
-    private static final int MAX_CAUSES = 20;
+
+    private static final List<String> VIEWS = Stream.concat(
+                    Stream.of("methods", "recurring", "waiting", "all"), TaskApi.STATES.stream())
+            .toList();
+
+    private static final int CONCURRENT_COUNTS = 3;
+
+    /** Those of a runtime or a scheduler that is too old to search. */
+    private static final List<String> OLDER_VIEWS = List.of("methods", "recurring", "waiting", "running", "failed");
 
     /**
+     * @param counts by state; only that of the running jobs during a search
      * @param problem why the list cannot be read; empty if it can
      * @param retried the failed triggers that the viewer has just retried
      */
@@ -27,69 +33,97 @@ record JobListPage(ApplicationApi api) {
             String app,
             List<String> views,
             String view,
+            Map<String, TaskApi.Count> counts,
             String text,
             String cause,
             boolean isFirstPage,
-            Content list,
+            JobList list,
             String problem,
             long retried) {}
-
-    /** @param unlisted how many older failed triggers the runtime does not list */
-    record Content(List<?> items, String next, List<Cause> causes, long unlisted) {
-        Content(List<?> items, String next) {
-            this(items, next, List.of(), 0);
-        }
-
-        Content(ListPart<?> part) {
-            this(part.items(), part.next());
-        }
-    }
-
-    record Cause(String key, int count, Instant latest) {}
 
     Mono<Model> model(Parameters parameters) {
         JobApi jobs = JobApi.of(api, parameters);
         String view = parameters.isSet("view") ? parameters.text("view") : VIEWS.get(0);
-        BiFunction<Content, String, Model> model = (content, problem) -> new Model(
-                api.apps(parameters.viewer()),
-                jobs.app(),
-                VIEWS,
-                view,
-                parameters.text("text"),
-                parameters.raw("cause"),
-                !parameters.isSet("page"),
-                content,
-                problem,
-                parameters.number("retried"));
-        return content(jobs, view, parameters)
-                .map(content -> model.apply(content, ""))
-                .onErrorResume(
-                        error -> !(error instanceof Page.NotFoundException),
-                        error ->
-                                Mono.just(model.apply(new Content(List.of(), ""), String.valueOf(error.getMessage()))));
+        return counts(jobs.tasks(), parameters.isSet("text") ? List.of("running") : TaskApi.STATES)
+                .flatMap(counts -> {
+                    BiFunction<JobList, String, Model> model = (content, problem) -> new Model(
+                            api.apps(parameters.viewer()),
+                            jobs.app(),
+                            counts.isEmpty() ? OLDER_VIEWS : VIEWS,
+                            view,
+                            counts,
+                            parameters.text("text"),
+                            parameters.raw("cause"),
+                            !parameters.isSet("page"),
+                            content,
+                            problem,
+                            parameters.number("retried"));
+                    return content(jobs, view, parameters, !counts.isEmpty())
+                            .map(content -> model.apply(content, ""))
+                            .onErrorResume(
+                                    error -> !(error instanceof Page.NotFoundException),
+                                    error -> Mono.just(model.apply(
+                                            new JobList(List.of(), ""), String.valueOf(error.getMessage()))));
+                });
     }
 
-    private static Mono<Content> content(JobApi jobs, String view, Parameters parameters) {
+    /** Leaves out what cannot be counted. The list reports a fault of the runtime. */
+    private static Mono<Map<String, TaskApi.Count>> counts(TaskApi tasks, List<String> states) {
+        return Flux.fromIterable(states)
+                .flatMap(
+                        state -> tasks.count(state)
+                                .map(count -> Map.entry(state, count))
+                                .onErrorComplete(),
+                        CONCURRENT_COUNTS)
+                .collectMap(Map.Entry::getKey, Map.Entry::getValue);
+    }
+
+    private static Mono<JobList> content(JobApi jobs, String view, Parameters parameters, boolean canSearch) {
         return switch (view) {
             case "methods" ->
                 jobs.methods("")
-                        .map(all ->
-                                new Content(ListPart.of(matching(all, JobApi.Method::name, parameters), parameters)));
+                        .map(all -> all.stream()
+                                .filter(method -> parameters.searchesIn(method.name()))
+                                .toList())
+                        .map(methods -> new JobList(ListPart.of(methods, parameters), Map.of()));
             case "recurring" -> recurring(jobs, parameters.text("text"), parameters.raw("page"));
             case "waiting" ->
                 jobs.search("", parameters.text("text"), parameters.raw("page"), JobApi.PAGE_SIZE)
-                        .map(found -> new Content(found.jobs(), found.next()));
-            case "running" ->
-                jobs.running()
-                        .map(all -> new Content(ListPart.of(matching(all, JobApi.Run::job, parameters), parameters)));
-            case "failed" -> jobs.failed(JobApi.MAX_LISTED).map(failed -> failures(failed, parameters));
+                        .map(found -> new JobList(found.jobs(), found.next()));
+            case "all" -> tasks(jobs, "", parameters);
+            case "scheduled", "due", "retrying", "succeeded" -> tasks(jobs, view, parameters);
+            case "running" -> running(jobs, parameters);
+            case "failed" -> new FailureList(jobs, parameters).read(canSearch);
             default ->
                 throw new Page.NotFoundException("There is no such view of jobs (expected: one of " + VIEWS + ").");
         };
     }
 
+    private static Mono<JobList> tasks(JobApi jobs, String state, Parameters parameters) {
+        return jobs.tasks()
+                .search(state, parameters.text("text"), parameters.raw("page"), JobApi.PAGE_SIZE)
+                .zipWith(
+                        jobs.paused(),
+                        (found, paused) -> new JobList(
+                                found.tasks(), found.next(), List.of(), 0, Map.of(), paused, found.isComplete()));
+    }
+
+    /** Only the runs have the progress, and only the search has labels and arguments. */
+    private static Mono<JobList> running(JobApi jobs, Parameters parameters) {
+        Mono<Map<String, Task>> byRun = jobs.tasks()
+                .search("running", parameters.text("text"), "", JobApi.MAX_LISTED)
+                .map(found -> found.byId(Task::runId))
+                .onErrorReturn(Map.of());
+        return jobs.running().zipWith(byRun, (runs, tasks) -> {
+            List<JobApi.Run> matches = runs.stream()
+                    .filter(run -> tasks.containsKey(run.id()) || parameters.searchesIn(run.job()))
+                    .toList();
+            return new JobList(ListPart.of(matches, parameters), tasks);
+        });
+    }
+
     /** The jobs that methods name come first, because a search can take many pages to reach them. */
-    private static Mono<Content> recurring(JobApi jobs, String prefix, String pageToken) {
+    private static Mono<JobList> recurring(JobApi jobs, String prefix, String pageToken) {
         return jobs.methods("")
                 .zipWith(jobs.search("recurring", prefix, pageToken, JobApi.PAGE_SIZE), (methods, found) -> {
                     List<JobApi.Job> first = methods.stream()
@@ -97,49 +131,12 @@ record JobListPage(ApplicationApi api) {
                             .filter(job -> job.schedule() != null && job.name().startsWith(prefix))
                             .toList();
                     Set<String> names = first.stream().map(JobApi.Job::name).collect(Collectors.toSet());
-                    return new Content(
+                    return new JobList(
                             Stream.concat(
                                             pageToken.isEmpty() ? first.stream() : Stream.empty(),
                                             found.jobs().stream().filter(job -> !names.contains(job.name())))
                                     .toList(),
                             found.next());
                 });
-    }
-
-    private static Content failures(FailedTriggers failed, Parameters parameters) {
-        List<FailedTriggers.Trigger> matches = matching(failed, parameters);
-        List<Cause> causes =
-                matches.stream().collect(Collectors.groupingBy(FailedTriggers.Trigger::cause)).values().stream()
-                        .map(group -> new Cause(
-                                group.get(0).cause(), group.size(), group.get(0).failed()))
-                        .sorted(Comparator.comparing(Cause::count)
-                                .thenComparing(Cause::latest)
-                                .reversed())
-                        .limit(MAX_CAUSES)
-                        .toList();
-        ListPart<FailedTriggers.Trigger> part = ListPart.of(matches, parameters);
-        return new Content(
-                part.items(),
-                part.next(),
-                causes,
-                failed.count() - failed.latest().size());
-    }
-
-    /** The failed triggers with the text and the cause that the parameters name. */
-    static List<FailedTriggers.Trigger> matching(FailedTriggers failed, Parameters parameters) {
-        return matching(
-                        failed.latest(),
-                        trigger -> trigger.name() + ' ' + trigger.actor() + ' ' + trigger.reason(),
-                        parameters)
-                .stream()
-                .filter(trigger -> !parameters.isSet("cause") || trigger.cause().equals(parameters.raw("cause")))
-                .toList();
-    }
-
-    private static <T> List<T> matching(List<T> all, Function<T, String> textOf, Parameters parameters) {
-        String text = parameters.text("text").toLowerCase(Locale.ROOT);
-        return all.stream()
-                .filter(one -> textOf.apply(one).toLowerCase(Locale.ROOT).contains(text))
-                .toList();
     }
 }

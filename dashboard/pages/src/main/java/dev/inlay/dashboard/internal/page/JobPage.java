@@ -1,5 +1,6 @@
 package dev.inlay.dashboard.internal.page;
 
+import dev.inlay.job.internal.trigger.TaskNames;
 import dev.inlay.time.TimeSource;
 import java.util.List;
 import java.util.regex.Pattern;
@@ -16,6 +17,7 @@ record JobPage(ApplicationApi api, TimeSource time) {
     /**
      * @param method null unless a method has the name
      * @param job null unless a job with the name is stored
+     * @param task null unless a search finds a task with the name, which may have ended
      * @param retried the failed triggers that the viewer has just retried
      */
     record Model(
@@ -23,6 +25,7 @@ record JobPage(ApplicationApi api, TimeSource time) {
             String name,
             JobApi.@Nullable Method method,
             JobApi.@Nullable Job job,
+            @Nullable Task task,
             String arguments,
             boolean onlyFailed,
             @Nullable RunChart chart,
@@ -45,20 +48,27 @@ record JobPage(ApplicationApi api, TimeSource time) {
         JobApi jobs = JobApi.of(api, parameters);
         String name = nameIn(parameters);
         boolean onlyFailed = parameters.text("failed").equals("true");
-        return Mono.zip(jobs.methods(name), jobs.find(name).singleOptional(), jobs.runs(name, onlyFailed))
+        Mono<Task> task = TaskNames.methodOf(name) == null
+                ? Mono.empty()
+                : jobs.tasks().named("", name).next();
+        return Mono.zip(
+                        jobs.methods(name),
+                        jobs.find(name).singleOptional(),
+                        jobs.runs(name, onlyFailed),
+                        task.singleOptional())
                 .flatMap(found -> {
                     JobApi.Job job = found.getT2().orElse(null);
                     List<JobApi.Run> runs = found.getT3();
                     // Only while the job is about to change, because each update reads the history again.
                     boolean isLive = job != null
                             && (job.state().equals("DUE") || job.state().equals("RUNNING"));
-                    return (job == null ? Mono.<String>empty() : jobs.arguments(name))
-                            .defaultIfEmpty("")
+                    return jobs.arguments(name, found.getT4())
                             .map(arguments -> new Model(
                                     jobs.app(),
                                     name,
                                     found.getT1().stream().findFirst().orElse(null),
                                     job,
+                                    found.getT4().orElse(null),
                                     arguments,
                                     onlyFailed,
                                     RunChart.of(runs, time.now()),

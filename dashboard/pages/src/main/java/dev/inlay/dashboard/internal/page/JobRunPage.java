@@ -1,5 +1,9 @@
 package dev.inlay.dashboard.internal.page;
 
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Optional;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 import reactor.core.publisher.Flux;
 import reactor.core.publisher.Mono;
@@ -9,45 +13,125 @@ record JobRunPage(ApplicationApi api) {
 
     static final String PATH = "/job-run";
 
+    /** The longest time from the end of a last attempt until its failed trigger is stored. */
+    private static final Duration MAX_STORING = Duration.ofMinutes(1);
+
     /**
-     * @param arguments the history has none, so they are those of the failed trigger or of the stored job
+     * @param run null if the failed trigger has outlasted it
+     * @param arguments those of the failed trigger, of the task, or of the stored job
      * @param trigger the failed trigger of the run's due time, which can be retried
+     * @param task null if a search does not find it
      */
     record Model(
-            String app, JobApi.Run run, String arguments, FailedTriggers.@Nullable Trigger trigger, boolean isLive) {}
+            String app,
+            String name,
+            JobApi.@Nullable Run run,
+            String arguments,
+            FailedTriggers.@Nullable Trigger trigger,
+            @Nullable Task task,
+            boolean isLive) {}
 
-    /** Without an id, the run is the latest failed one for the due time in the parameter {@code due}. */
+    /**
+     * The parameter {@code id} names a run, and {@code failure} a failed trigger. Otherwise the run is the latest failed one, or the latest
+     * for the due time in the parameter {@code due}.
+     */
     Mono<Model> model(Parameters parameters) {
         JobApi jobs = JobApi.of(api, parameters);
         String name = JobPage.nameIn(parameters);
+        if (parameters.isSet("failure")) {
+            return ofFailure(jobs, name, parameters.raw("failure"));
+        }
         String id = parameters.raw("id");
+        String due = parameters.text("due");
         // Failures outlast the other runs, so the list of all runs can lack them.
         return Flux.concat(id.isEmpty() ? Mono.empty() : jobs.runs(name, false), jobs.runs(name, true))
                 .concatMap(Flux::fromIterable, 0)
                 .filter(run -> id.isEmpty()
-                        ? run.job().equals(name) && run.dueTime().toString().equals(parameters.text("due"))
+                        ? run.job().equals(name)
+                                && (due.isEmpty() || run.dueTime().toString().equals(due))
                         : run.id().equals(id))
                 .next()
                 .switchIfEmpty(
-                        Mono.error(
-                                () -> new Page.NotFoundException(
-                                        "The history does not have this run. It is limited by inlay.jobs.history.max-age and max-size.")))
-                .flatMap(run -> failedTriggerOf(jobs, run)
-                        .map(trigger -> new Model(jobs.app(), run, trigger.arguments(), trigger, false))
-                        .switchIfEmpty(jobs.find(run.job())
-                                .flatMap(job -> jobs.arguments(job.name()))
-                                .defaultIfEmpty("")
-                                .map(arguments -> new Model(jobs.app(), run, arguments, null, !run.hasEnded()))));
+                        notFound(
+                                "The history does not have this run. It is limited by inlay.jobs.history.max-age and max-size."))
+                .flatMap(run -> ofRun(jobs, run));
     }
 
-    private static Mono<FailedTriggers.Trigger> failedTriggerOf(JobApi jobs, JobApi.Run run) {
+    private static Mono<Model> ofFailure(JobApi jobs, String name, String id) {
+        return jobs.tasks().failure(id).singleOptional().flatMap(task -> Mono.justOrEmpty(task.map(Task::toTrigger))
+                .switchIfEmpty(newestFailure(jobs, trigger -> trigger.id().equals(id)))
+                .switchIfEmpty(notFound(
+                        "This failure has been retried or discarded. The page Jobs finds the task in every state."))
+                .flatMap(trigger -> lastAttemptOf(jobs, trigger)
+                        .singleOptional()
+                        .map(run -> new Model(
+                                jobs.app(),
+                                name,
+                                run.orElse(null),
+                                trigger.arguments(),
+                                trigger,
+                                task.orElse(null),
+                                false))));
+    }
+
+    private static Mono<JobApi.Run> lastAttemptOf(JobApi jobs, FailedTriggers.Trigger trigger) {
+        return !trigger.actor().isEmpty()
+                ? Mono.empty()
+                : jobs.runs(trigger.name(), true)
+                        .flatMapIterable(runs -> runs)
+                        .filter(run -> run.job().equals(trigger.name()) && hasEndedWith(run, trigger.failed()))
+                        .next();
+    }
+
+    private static boolean hasEndedWith(JobApi.Run run, Instant failure) {
+        return !run.startTime().isAfter(failure)
+                && run.startTime()
+                        .plusMillis(run.durationMillis())
+                        .plus(MAX_STORING)
+                        .isAfter(failure);
+    }
+
+    private static Mono<Model> ofRun(JobApi jobs, JobApi.Run run) {
+        return taskOf(jobs.tasks(), run).singleOptional().flatMap(task -> triggerOf(jobs, run, task)
+                .map(trigger ->
+                        new Model(jobs.app(), run.job(), run, trigger.arguments(), trigger, task.orElse(null), false))
+                .switchIfEmpty(jobs.arguments(run.job(), task)
+                        .map(arguments -> new Model(
+                                jobs.app(), run.job(), run, arguments, null, task.orElse(null), !run.hasEnded()))));
+    }
+
+    /** Several tasks have the same name if a key is used again. */
+    private static Mono<Task> taskOf(TaskApi tasks, JobApi.Run run) {
+        return run.hasFailed()
+                ? tasks.named("", run.job())
+                        .filter(task -> !task.time().isBefore(run.startTime()))
+                        .reduce((one, other) -> one.time().isBefore(other.time()) ? one : other)
+                : tasks.named(run.hasEnded() ? "succeeded" : "running", run.job())
+                        .filter(task -> task.runId().equals(run.id()))
+                        .next();
+    }
+
+    private static Mono<FailedTriggers.Trigger> triggerOf(JobApi jobs, JobApi.Run run, Optional<Task> task) {
         return !run.hasFailed()
                 ? Mono.empty()
-                : jobs.failed(JobApi.MAX_LISTED)
-                        .flatMapIterable(FailedTriggers::latest)
-                        .filter(trigger -> trigger.actor().isEmpty()
-                                && trigger.name().equals(run.job())
-                                && run.dueTime().equals(trigger.due()))
-                        .next();
+                : Mono.justOrEmpty(task.filter(found -> !found.failedId().isEmpty() && hasEndedWith(run, found.time()))
+                                .map(Task::toTrigger))
+                        .switchIfEmpty(newestFailure(
+                                jobs,
+                                trigger -> trigger.actor().isEmpty()
+                                        && trigger.name().equals(run.job())
+                                        && run.dueTime().equals(trigger.due())));
+    }
+
+    private static Mono<FailedTriggers.Trigger> newestFailure(
+            JobApi jobs, Predicate<FailedTriggers.Trigger> condition) {
+        return Mono.defer(() -> jobs.failed(JobApi.MAX_LISTED))
+                .flatMapIterable(FailedTriggers::latest)
+                .filter(condition)
+                .next();
+    }
+
+    private static <T> Mono<T> notFound(String message) {
+        return Mono.error(() -> new Page.NotFoundException(message));
     }
 }

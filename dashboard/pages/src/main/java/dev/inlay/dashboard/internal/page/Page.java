@@ -9,15 +9,25 @@ import reactor.core.publisher.Mono;
  *
  * @param path can end with a placeholder, as {@code /traces/{id}}
  * @param name of the template, and of the entry in the menu
+ * @param isList whether it reads so much that it is updated less often
  */
-record Page(String path, String name, Content content) {
+record Page(String path, String name, Content content, boolean isList) {
 
     private static final String PLACEHOLDER = "{id}";
+
+    Page(String path, String name, Content content) {
+        this(path, name, content, false);
+    }
+
+    static Page ofList(String path, String name, Content content) {
+        return new Page(path, name, content, true);
+    }
 
     /**
      * The values of the placeholders, still encoded; null if the path of a request belongs to another page.
      */
-    @Nullable Map<String, String> placeholders(String actual) {
+    @Nullable
+    Map<String, String> placeholders(String actual) {
         if (!path.endsWith(PLACEHOLDER)) {
             return actual.equals(path) ? Map.of() : null;
         }

@@ -198,8 +198,8 @@ public final class PageRoutes {
                         current -> renderer.content(page, parameters.values(), current, root);
                 // A stream checks for each update what the viewer may see now.
                 return isEmbedded()
-                        ? PageUpdates.poll(content.apply(visit))
-                        : Mono.just(PageUpdates.stream(visit().flatMap(content), time));
+                        ? PageUpdates.poll(content.apply(visit), page.isList(), time)
+                        : Mono.just(PageUpdates.stream(visit().flatMap(content), page.isList(), time));
             }
             boolean isJson = parameters.asksForJson();
             boolean selects = !isJson && !visit.viewer().namespaces().isEmpty();

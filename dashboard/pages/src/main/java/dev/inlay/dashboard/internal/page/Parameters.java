@@ -6,6 +6,7 @@ import io.netty.handler.codec.http.QueryStringDecoder;
 import java.nio.charset.StandardCharsets;
 import java.util.HashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 
 /**
@@ -51,6 +52,11 @@ record Parameters(Viewer viewer, Map<String, String> values) {
     /** The value as it is; empty if the parameter is missing. */
     String raw(String name) {
         return values.getOrDefault(name, "");
+    }
+
+    /** Whether the parameter {@code text} is a part of this text, whatever their case. */
+    boolean searchesIn(String whole) {
+        return whole.toLowerCase(Locale.ROOT).contains(text("text").toLowerCase(Locale.ROOT));
     }
 
     boolean asksForJson() {

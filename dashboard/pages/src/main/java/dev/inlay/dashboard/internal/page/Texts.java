@@ -10,6 +10,7 @@ import java.time.ZoneId;
 import java.time.ZonedDateTime;
 import java.time.format.DateTimeFormatter;
 import java.util.Locale;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /** Writes numbers and times for people. Templates call it as {@code t}. */
@@ -105,6 +106,11 @@ public final class Texts {
         return name.startsWith(TaskNames.PREFIX) ? name.substring(TaskNames.PREFIX.length()) : name;
     }
 
+    /** The method of a task, or the name of a job. */
+    public String methodOrJob(String name) {
+        return Objects.requireNonNullElse(TaskNames.methodOf(name), job(name));
+    }
+
     /** Whether a job only holds the progress of a schedule that no instance declares. */
     public boolean isDormant(String job) {
         return job.startsWith(DormantSchedules.PREFIX);
@@ -119,8 +125,12 @@ public final class Texts {
 
     /** A runtime stops counting at a limit. */
     public String backlog(Number jobs) {
-        return String.format(
-                Locale.ROOT, "%,d%s", jobs.longValue(), jobs.longValue() >= MethodSummary.MAX_BACKLOG ? "+" : "");
+        return number(jobs, jobs.longValue() < MethodSummary.MAX_BACKLOG);
+    }
+
+    /** A number such as {@code 1,200}, or {@code 10,000+} if there may be more. */
+    public String number(Number number, boolean isComplete) {
+        return String.format(Locale.ROOT, "%,d%s", number.longValue(), isComplete ? "" : "+");
     }
 
     public String firstLine(@Nullable String text) {

@@ -11,16 +11,15 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.stream.Stream;
-import org.jspecify.annotations.Nullable;
 import reactor.core.publisher.Flux;
 import reactor.core.publisher.Mono;
 
 /** Asks one application for background work that has failed or is late. */
 record WorkChecks(ApplicationApi api, Texts texts, Viewer viewer, String app, Instant now) {
 
-    private static final Duration LATE = Duration.ofMinutes(1);
+    static final Duration LATE = Duration.ofMinutes(1);
 
-    /** As long as a failed trigger is kept. A failed workflow may be kept for ever. */
+    /** A failed workflow may be kept for ever. */
     private static final Duration RECENT = Duration.ofDays(7);
 
     private static final int MAX_WORKFLOWS = 100;
@@ -46,11 +45,9 @@ record WorkChecks(ApplicationApi api, Texts texts, Viewer viewer, String app, In
 
     Mono<Result> run() {
         List<InstanceState> instances = api.instances(viewer, app);
-        JobApi jobs = new JobApi(api, viewer, app);
-        List<Flux<Problem>> checks = new ArrayList<>(List.of(
-                failedTriggers(jobs),
-                jobs.methods("").flatMapIterable(all -> all).mapNotNull(this::ofMethod),
-                stuckTurns(instances)));
+        JobChecks jobs = new JobChecks(new JobApi(api, viewer, app), texts, now);
+        List<Flux<Problem>> checks =
+                new ArrayList<>(List.of(jobs.failedTriggers(), jobs.methods(), stuckTurns(instances)));
         if (reads().hasWorker()) {
             // In this order, a runtime that would ignore indexOnly fails at the queues, and scans nothing.
             checks.add(
@@ -80,33 +77,6 @@ record WorkChecks(ApplicationApi api, Texts texts, Viewer viewer, String app, In
                     app + " runs Dapr's sidecar or an older Inlay, or its API rules deny some routes.");
         }
         return FailedReads.lacksScheduler(error) ? Result.NONE : Result.notChecked(app + ": " + error.getMessage());
-    }
-
-    private Flux<Problem> failedTriggers(JobApi jobs) {
-        return jobs.failed(1).flatMapMany(failed -> Flux.fromIterable(failed.latest())
-                .take(1)
-                .map(latest -> new Problem(
-                        app + " has " + failed.count()
-                                + (failed.count() == 1 ? " failed job or reminder" : " failed jobs or reminders"),
-                        texts.job(latest.name()) + ": " + latest.reason(),
-                        Links.to(JobListPage.PATH, "app", app, "view", "failed"))));
-    }
-
-    private @Nullable Problem ofMethod(JobApi.Method method) {
-        String subject = method.name() + " of " + app;
-        String link = JobPage.link(app, method.name());
-        Instant since = method.waitingSinceTime();
-        if (since != null && since.plus(LATE).isBefore(now)) {
-            return new Problem(
-                    subject + (method.paused() ? " is paused" : " is late"),
-                    "A job has been due for "
-                            + texts.span(Duration.between(since, now).toMillis()) + ". Backlog: "
-                            + texts.backlog(method.backlog()),
-                    link);
-        }
-        return method.retrying()
-                ? new Problem(subject + " is failing", "Its latest run has failed, and will be retried.", link)
-                : null;
     }
 
     private Flux<Problem> strandedWork() {

@@ -35,7 +35,8 @@ public record MemberReport(InlayRuntime runtime) {
                                 member.address(),
                                 isSelf.test(member),
                                 member.actorTypes().size())
-                        .with("serving", member.isServing()))
+                        .with("serving", member.isServing())
+                        .with("instance", member.instance().isEmpty() ? null : member.instance()))
                 .with("hasLease", cluster.hasLease());
     }
 

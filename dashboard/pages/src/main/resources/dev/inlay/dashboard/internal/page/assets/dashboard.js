@@ -3,6 +3,7 @@
 const main = document.querySelector('main[data-live]');
 const pause = document.querySelector('#pause');
 const stale = document.querySelector('#stale');
+const held = document.querySelector('#held');
 const RECONNECT_MILLIS = 5000;
 
 // Changes an element into another one, and leaves alone what is equal: focus, selection and scroll position stay.
@@ -36,7 +37,16 @@ function updateContent(element, next) {
   while (element.childNodes.length > newNodes.length) element.lastChild.remove();
 }
 
+let withheld = null; // the latest update that could not be shown
+
+// A row must not move while it is selected, nor away from a pointer that is about to press its button or box.
+const hasSelection = () => main.querySelector('.pick input:checked') !== null;
+const isAiming = () => main.querySelector('td:hover :is(button, input[type=checkbox])') !== null;
+
 function show(html) {
+  withheld = hasSelection() || isAiming() ? html : null;
+  held.hidden = withheld === null || !hasSelection();
+  if (withheld !== null) return;
   const next = new DOMParser().parseFromString(`<main>${html}</main>`, 'text/html').querySelector('main');
   const isAtEnd = isScrolledToEnd();
   updateContent(main, next);
@@ -75,6 +85,7 @@ function follow(isFollowing) {
 if (main) {
   scrollToEnd();
   follow(true);
+  for (const type of ['change', 'pointerover']) addEventListener(type, () => withheld !== null && events && show(withheld));
   pause.hidden = false;
   pause.addEventListener('click', () => {
     const isPaused = pause.textContent === 'Pause updates';

@@ -1,0 +1,61 @@
+package dev.inlay.dashboard.internal.page;
+
+import java.time.Instant;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Collectors;
+import reactor.core.publisher.Mono;
+
+/** The failed triggers that the parameters of a page select, and the causes of the newest ones. */
+record FailureList(JobApi jobs, Parameters parameters) {
+
+    private static final int MAX_CAUSES = 20;
+
+    record Cause(String key, int count, Instant latest) {}
+
+    /** A search reaches all failures, but knows no causes, and an older runtime has none. */
+    Mono<JobList> read(boolean canSearch) {
+        return jobs.failed(JobApi.MAX_LISTED).flatMap(newest -> {
+            List<FailedTriggers.Trigger> matches = matching(newest, parameters);
+            List<Cause> causes = causesOf(matches);
+            long unlisted = newest.count() - newest.latest().size();
+            if (!canSearch || parameters.isSet("cause")) {
+                ListPart<FailedTriggers.Trigger> part = ListPart.of(matches, parameters);
+                return Mono.just(new JobList(part.items(), part.next(), causes, unlisted, Map.of(), List.of(), true));
+            }
+            return jobs.tasks()
+                    .search("failed", parameters.text("text"), parameters.raw("page"), JobApi.PAGE_SIZE)
+                    .map(found -> new JobList(
+                            found.tasks().stream()
+                                    .map(task -> newest.find(task.failedId()).orElseGet(task::toTrigger))
+                                    .toList(),
+                            found.next(),
+                            causes,
+                            unlisted,
+                            found.byId(Task::failedId),
+                            List.of(),
+                            found.isComplete()));
+        });
+    }
+
+    private static List<Cause> causesOf(List<FailedTriggers.Trigger> failures) {
+        return failures.stream().collect(Collectors.groupingBy(FailedTriggers.Trigger::cause)).values().stream()
+                .map(group -> new Cause(
+                        group.get(0).cause(), group.size(), group.get(0).failed()))
+                .sorted(Comparator.comparing(Cause::count)
+                        .thenComparing(Cause::latest)
+                        .reversed())
+                .limit(MAX_CAUSES)
+                .toList();
+    }
+
+    /** The failed triggers with the text and the cause that the parameters name. */
+    static List<FailedTriggers.Trigger> matching(FailedTriggers failed, Parameters parameters) {
+        return failed.latest().stream()
+                .filter(trigger ->
+                        parameters.searchesIn(trigger.name() + ' ' + trigger.actor() + ' ' + trigger.reason()))
+                .filter(trigger -> !parameters.isSet("cause") || trigger.cause().equals(parameters.raw("cause")))
+                .toList();
+    }
+}

@@ -1,0 +1,88 @@
+package dev.inlay.dashboard.internal.page;
+
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Comparator;
+import java.util.Map;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+import reactor.core.publisher.Flux;
+
+/** Those of the {@link WorkChecks} that concern jobs and tasks. */
+record JobChecks(JobApi jobs, Texts texts, Instant now) {
+
+    /** The failures of this time show whether their number still grows. */
+    private static final Duration RECENT = Duration.ofHours(1);
+
+    private static final int MAX_RECENT = 100;
+    private static final int MAX_METHODS = 3;
+
+    Flux<Problem> failedTriggers() {
+        return jobs.failed(MAX_RECENT)
+                .filter(failed -> !failed.latest().isEmpty())
+                .map(this::ofFailures)
+                .flux();
+    }
+
+    private Problem ofFailures(FailedTriggers failed) {
+        FailedTriggers.Trigger latest = failed.latest().get(0);
+        long recent = failed.latest().stream()
+                .filter(trigger -> trigger.failed().plus(RECENT).isAfter(now))
+                .count();
+        String growth = recent == 0 || failed.count() == 1
+                ? ""
+                : (recent == MAX_RECENT && failed.count() > recent ? "At least " : "") + recent + " in the last hour. ";
+        String methods = failed.methods().entrySet().stream()
+                .sorted(Map.Entry.comparingByValue(Comparator.reverseOrder()))
+                .limit(MAX_METHODS)
+                .map(method -> texts.backlog(method.getValue()) + " of " + method.getKey())
+                .collect(Collectors.joining(", "));
+        return new Problem(
+                jobs.app() + " has " + texts.number(failed.count(), failed.isComplete())
+                        + (failed.count() == 1 ? " failed job or reminder" : " failed jobs or reminders"),
+                growth + (failed.methods().size() > 1 ? methods + ". " : "") + "The latest is of "
+                        + texts.methodOrJob(latest.name()) + ": " + latest.reason(),
+                Links.to(JobListPage.PATH, "app", jobs.app(), "view", "failed"));
+    }
+
+    /** The methods that are late, and those whose jobs wait for another attempt. */
+    Flux<Problem> methods() {
+        return jobs.methods("")
+                .zipWith(jobs.tasks().countIfPossible("retrying"))
+                .flatMapMany(found -> {
+                    TaskApi.Count retrying = found.getT2();
+                    return Flux.fromIterable(retrying.methods().keySet())
+                            .map(method -> ofRetries(method, retrying))
+                            .concatWith(Flux.fromIterable(found.getT1())
+                                    .mapNotNull(method ->
+                                            ofMethod(method, retrying.methods().containsKey(method.name()))));
+                });
+    }
+
+    private Problem ofRetries(String method, TaskApi.Count retrying) {
+        long waiting = retrying.methods().getOrDefault(method, 0L);
+        return new Problem(
+                method + " of " + jobs.app() + " is failing",
+                waiting == 1 && retrying.isComplete()
+                        ? "1 job has failed, and will be retried."
+                        : texts.number(waiting, retrying.isComplete()) + " jobs have failed, and will be retried.",
+                Links.to(JobListPage.PATH, "app", jobs.app(), "view", "retrying", "text", method));
+    }
+
+    private @Nullable Problem ofMethod(JobApi.Method method, boolean isKnownToFail) {
+        String subject = method.name() + " of " + jobs.app();
+        String link = JobPage.link(jobs.app(), method.name());
+        Instant since = method.waitingSinceTime();
+        if (since != null && since.plus(WorkChecks.LATE).isBefore(now)) {
+            return new Problem(
+                    subject + (method.paused() ? " is paused" : " is late"),
+                    "A job has been due for "
+                            + texts.span(Duration.between(since, now).toMillis()) + ". Backlog: "
+                            + texts.backlog(method.backlog()),
+                    link);
+        }
+        return method.retrying() && !isKnownToFail
+                ? new Problem(subject + " is failing", "Its latest run has failed, and will be retried.", link)
+                : null;
+    }
+}

@@ -67,7 +67,7 @@ class Letters implements ApplicationRunner {
     public void confirm(int order) {
         if (order == 4711) {
             // Spring's frames come first, as with a statement that fails.
-            NumberUtils.parseNumber("no postcode", Integer.class);
+            NumberUtils.parseNumber("EC1A", Integer.class);
         }
     }
 

@@ -54,6 +54,7 @@ final class FrameRanks {
         }
         outermost.values().forEach(entry -> promote(ranks, entry, 1));
         IntStream.range(0, Math.min(ranks.length, counts.isEmpty() ? TOP_WITHOUT_APPLICATION : TOP))
+                .takeWhile(i -> !isOfApplication(stack.get(i)))
                 .forEach(i -> promote(ranks, i, i + 1));
         return ranks;
     }

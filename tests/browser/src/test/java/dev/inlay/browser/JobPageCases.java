@@ -170,7 +170,7 @@ abstract class JobPageCases {
         search("4710");
         awaitText("#jobs tbody tr", "Mail for order 4710", "succeeded");
         search("4711");
-        awaitText("#jobs tbody tr", "Mail for order 4711", "failed", "no postcode");
+        awaitText("#jobs tbody tr", "Mail for order 4711", "failed", "EC1A");
         assertThat(browser.texts("#jobs tbody tr")).hasSize(1);
         browser.saveScreenshot("jobs-found");
 

@@ -40,7 +40,7 @@ record JobChecks(JobApi jobs, Texts texts, Instant now) {
         return new Problem(
                 jobs.app() + " has " + texts.number(failed.count(), failed.isComplete())
                         + (failed.count() == 1 ? " failed job or reminder" : " failed jobs or reminders"),
-                growth + (failed.methods().size() > 1 ? methods + ". " : "") + "The latest is of "
+                growth + (failed.methods().size() > 1 ? methods + ". " : "") + "The latest is "
                         + texts.methodOrJob(latest.name()) + ": " + latest.reason(),
                 Links.to(JobListPage.PATH, "app", jobs.app(), "view", "failed"));
     }

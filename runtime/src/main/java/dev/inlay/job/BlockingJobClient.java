@@ -66,8 +66,7 @@ public interface BlockingJobClient {
      * @throws dev.inlay.error.InlayException with {@link dev.inlay.error.JobError#GET} if the scheduler fails or cannot
      *     be reached
      */
-    @Nullable
-    ScheduledJob get(String name);
+    @Nullable ScheduledJob get(String name);
 
     /**
      * Reads all jobs of this application, without its background tasks.

@@ -9,7 +9,6 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashSet;
-import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
@@ -84,8 +83,7 @@ final class JobTable {
         }
     }
 
-    @Nullable
-    Entry get(String key) {
+    @Nullable Entry get(String key) {
         return entries.get(key);
     }
 
@@ -189,8 +187,7 @@ final class JobTable {
     }
 
     /** The time of the first scheduled entry; null if there is none. */
-    @Nullable
-    Instant nextDue() {
+    @Nullable Instant nextDue() {
         return scheduled.isEmpty() ? null : scheduled.first().at();
     }
 
@@ -199,8 +196,7 @@ final class JobTable {
     }
 
     /** Null unless this generation of the key is claimed. */
-    @Nullable
-    Entry claimed(String key, long generation) {
+    @Nullable Entry claimed(String key, long generation) {
         Entry entry = entries.get(key);
         return entry != null && entry.generation == generation && claimed.contains(entry) ? entry : null;
     }
@@ -221,7 +217,10 @@ final class JobTable {
 
     List<String> parkedKeys(String methodTarget, String after, int limit) {
         int start = JobKeys.keyTarget(methodTarget, "").length();
-        return lazily(ofKeys(methodTarget, after).keySet()).limit(limit).map(target -> target.substring(start)).toList();
+        return lazily(ofKeys(methodTarget, after).keySet())
+                .limit(limit)
+                .map(target -> target.substring(start))
+                .toList();
     }
 
     /** An entry that is being written counts as parked, because it is neither running nor free to be moved. */
@@ -239,8 +238,7 @@ final class JobTable {
                 .toList();
     }
 
-    @Nullable
-    Instant oldestParked(String target) {
+    @Nullable Instant oldestParked(String target) {
         return queuesOf(target)
                 .map(queue -> queue.first().at())
                 .min(Comparator.naturalOrder())

@@ -39,7 +39,8 @@ record LocalJobMessages(AppIdentity app) {
         NamedJob.Builder named = named(job).toBuilder();
         int dataBytes = named.getJob().getData().getSerializedSize();
         named.getJobBuilder().clearData();
-        named.setMetadata(TaskData.definedBy(job.data().type(), named.getMetadata()));
+        named.setMetadata(JobKeys.withConcurrencyKey(
+                named.getMetadata(), TaskData.concurrencyKeyOf(job.data().type())));
         String target = job.key().target() instanceof JobTarget.Actor actor
                 ? JobKeys.actorTarget(app.namespaceOrDefault(), actor.type())
                 : JobKeys.appTarget(app.namespaceOrDefault(), app.appId());

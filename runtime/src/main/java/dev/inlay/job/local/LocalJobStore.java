@@ -118,8 +118,7 @@ final class LocalJobStore implements JobStore {
     }
 
     /** Null if there is no job with this key. */
-    @Nullable
-    StoredJob stored(String key) {
+    @Nullable StoredJob stored(String key) {
         synchronized (table) {
             Entry entry = table.get(key);
             return entry == null ? null : entry.progress().job();

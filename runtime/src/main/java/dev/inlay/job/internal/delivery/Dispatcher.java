@@ -76,8 +76,7 @@ public final class Dispatcher {
             return delivery;
         }
 
-        @Nullable
-        Delivery end(long deliveryId) {
+        @Nullable Delivery end(long deliveryId) {
             Delivery delivery = running.remove(deliveryId);
             if (delivery != null) {
                 runningByTarget.merge(delivery.trigger().target(), -1, Integer::sum);

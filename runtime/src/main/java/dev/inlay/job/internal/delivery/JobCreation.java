@@ -69,7 +69,9 @@ public record JobCreation(JobStore store, TriggerLoop triggers, JobTimes times, 
         }
         NamedJob definition = NamedJob.newBuilder()
                 .setName(request.getName())
-                .setMetadata(TaskData.definedBy(job.getData().getTypeUrl(), request.getMetadata()))
+                .setMetadata(JobKeys.withConcurrencyKey(
+                        request.getMetadata(),
+                        TaskData.concurrencyKeyOf(job.getData().getTypeUrl())))
                 .setJob(withoutData)
                 .build();
         if (definition.getSerializedSize() > MAX_DEFINITION) {

@@ -68,8 +68,7 @@ final class TargetQueue {
     }
 
     /** Removes the oldest trigger that may run, which then counts as running. Null if there is none. */
-    @Nullable
-    Trigger start() {
+    @Nullable Trigger start() {
         if (running >= limit || waiting == 0) {
             return null;
         }

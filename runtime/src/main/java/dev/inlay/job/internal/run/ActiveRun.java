@@ -144,8 +144,7 @@ public final class ActiveRun implements JobContext {
     }
 
     /** Null if the scheduler keeps no runs. */
-    @Nullable
-    String triggerId() {
+    @Nullable String triggerId() {
         return attempt == null ? null : attempt.triggerId();
     }
 
@@ -242,8 +241,7 @@ public final class ActiveRun implements JobContext {
     }
 
     /** Null unless it has started. While it runs, it has no duration, so that it changes only with its progress and its log. */
-    @Nullable
-    JobRun snapshot(String instance, long maxLogSize) {
+    @Nullable JobRun snapshot(String instance, long maxLogSize) {
         Instant start = started;
         JobRun.State current = state;
         if (start == null) {

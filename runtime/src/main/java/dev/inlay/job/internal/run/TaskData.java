@@ -2,7 +2,6 @@ package dev.inlay.job.internal.run;
 
 import dev.inlay.job.OnDuplicate;
 import dev.inlay.job.internal.trigger.TaskNames;
-import dev.inlay.protocol.internal.scheduler.JobMetadata;
 import org.jspecify.annotations.Nullable;
 
 /** The options of a task that are entries in {@linkplain DataTypes the type of its data}, and so pass through every outbox and move. */
@@ -20,14 +19,6 @@ public final class TaskData {
 
     public static @Nullable String concurrencyKeyOf(String type) {
         return DataTypes.entryOf(type, CONCURRENCY_KEY);
-    }
-
-    /** Copies the concurrency key to the definition of a job, which the scheduler reads without the data. */
-    public static JobMetadata definedBy(String type, JobMetadata metadata) {
-        String key = concurrencyKeyOf(type);
-        return key == null
-                ? metadata
-                : metadata.toBuilder().setConcurrencyKey(key).build();
     }
 
     public static String withOnDuplicate(String type, OnDuplicate choice) {

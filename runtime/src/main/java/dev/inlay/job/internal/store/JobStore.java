@@ -132,9 +132,9 @@ public interface JobStore {
     Mono<List<String>> parkedTargets();
 
     /**
-     * The first concurrency keys for which tasks of a method are parked, in their order. The cost does not grow with the number of tasks.
+     * The first concurrency keys for which tasks of a method are parked, in a fixed order. The cost does not grow with the number of tasks.
      *
-     * @param after only greater keys; no characters for all
+     * @param after only the keys that follow this one; no characters for all
      */
     Mono<List<String>> parkedKeys(String methodTarget, String after, int limit);
 

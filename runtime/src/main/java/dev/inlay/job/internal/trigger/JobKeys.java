@@ -10,6 +10,7 @@ import dev.inlay.scheduler.JobNames;
 import dev.inlay.scheduler.JobTarget;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The keys of jobs, in Dapr's form: {@code app||namespace||app id||name}, and {@code actorreminder||namespace||type||id||name}
@@ -59,6 +60,13 @@ public final class JobKeys {
                 .setNamespace(app.namespaceOrDefault())
                 .setTarget(type)
                 .build();
+    }
+
+    /** The scheduler reads the definition of a task without its data, so the definition repeats the concurrency key. */
+    public static JobMetadata withConcurrencyKey(JobMetadata metadata, @Nullable String key) {
+        return key == null
+                ? metadata
+                : metadata.toBuilder().setConcurrencyKey(key).build();
     }
 
     /** The key of a job as the runtime knows it. */

@@ -360,8 +360,10 @@ public abstract class JobStoreRules {
 
         assertThat(get(store.parkedTargets()))
                 .containsExactlyInAnyOrder(JobKeys.anyKeyTarget(method), JobKeys.anyKeyTarget(method + "2"));
-        assertThat(get(store.parkedKeys(method, "", 2))).containsExactly("a", "a.1");
-        assertThat(get(store.parkedKeys(method, "a", 10))).containsExactly("a.1", "b", "~0");
+        assertThat(get(store.parkedKeys(method, "", 2))).containsExactlyInAnyOrder("a", "a.1");
+        List<String> all = get(store.parkedKeys(method, "", 10));
+        assertThat(all).containsExactlyInAnyOrder("a", "a.1", "b", "~0");
+        assertThat(get(store.parkedKeys(method, all.get(0), 10))).isEqualTo(all.subList(1, 4));
         assertThat(get(store.countParked(method))).isEqualTo(5);
         assertThat(get(store.backlog(method, 3))).isEqualTo(new JobStore.Backlog(3, NOW));
         assertThat(get(store.find(oldest.key())).place()).isEqualTo(QueuedJob.Place.PARKED);

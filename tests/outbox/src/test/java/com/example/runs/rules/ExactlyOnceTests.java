@@ -4,6 +4,10 @@ import static com.example.runs.Instance.eventually;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import org.junit.jupiter.params.provider.ValueSource;
+import org.junit.jupiter.params.ParameterizedTest;
+import dev.inlay.job.TaskOptions;
+import dev.inlay.job.OnDuplicate;
 import com.example.runs.Access;
 import com.example.runs.Instance;
 import com.example.runs.Postgres;
@@ -75,6 +79,32 @@ class ExactlyOnceTests {
                 assertThat(app.jobs().runs(task, 9)).extracting(JobRun::state).containsExactly(JobRun.State.SUCCEEDED));
         assertThat(script.awaitEnd(app, task)).containsExactly(1);
         assertThat(log).contains(task + "' has failed after its transaction had committed");
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void aTaskAndTheDuplicateThatFollowsItCommitOnceEach(boolean isInItsTransaction) {
+        JobClient client = app.bean(JobClient.class);
+        Script script = Script.of((id, run) -> {
+            app.notes().add(id, run);
+            if (run == 1) {
+                enqueueAgain(isInItsTransaction ? client : client.immediately(), id);
+                Script.failAfterCommit();
+            }
+        });
+
+        String task = enqueueAgain(client, script.id());
+
+        eventually(() -> assertThat(script.runs()).hasValue(2));
+        assertThat(script.awaitEnd(app, task)).containsExactly(1, 2);
+    }
+
+    private static String enqueueAgain(JobClient client, String id) {
+        return client.blocking()
+                .enqueue(
+                        Chores.class,
+                        chores -> chores.transactional(id),
+                        TaskOptions.now().withKey(id).onDuplicate(OnDuplicate.RUN_AGAIN));
     }
 
     @Test

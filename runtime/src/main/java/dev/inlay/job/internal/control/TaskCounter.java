@@ -3,6 +3,7 @@ package dev.inlay.job.internal.control;
 import dev.inlay.job.JobMethodStatus;
 import dev.inlay.job.TaskCount;
 import dev.inlay.job.TaskState;
+import dev.inlay.job.internal.store.JobStore;
 import dev.inlay.job.internal.store.QueueNames;
 import dev.inlay.job.internal.trigger.JobKeys;
 import java.util.Collections;
@@ -85,9 +86,14 @@ final class TaskCounter {
                 .concatWith(new TaskLookup(store).methods().map(method -> JobKeys.methodTarget(store.target(), method)))
                 .distinct()
                 .filter(target -> filter.hasMethod(methodOf(target)))
-                .concatMap(target -> store.jobs()
-                        .backlog(target, MAX + 1)
-                        .map(backlog -> limited(new Counted(methodOf(target), backlog.count()))));
+                .concatMap(target -> parkedFor(target).map(count -> limited(new Counted(methodOf(target), count))));
+    }
+
+    /** The backlog of an application's target would include the concurrency keys of all its methods. */
+    private Mono<Long> parkedFor(String target) {
+        return JobKeys.isMethodTarget(target)
+                ? store.jobs().backlog(target, MAX + 1).map(JobStore.Backlog::count)
+                : store.listing().count(QueueNames.parked(target), MAX + 1);
     }
 
     private static String methodOf(String target) {

@@ -1,6 +1,7 @@
 package dev.inlay.cluster.internal.move;
 
 import dev.inlay.component.AppIdentity;
+import dev.inlay.error.ErrorMessages;
 import dev.inlay.internal.deadletter.Pages;
 import dev.inlay.state.StateStore;
 import dev.inlay.state.internal.IndexUnusableException;
@@ -11,11 +12,15 @@ import dev.inlay.state.internal.WorkflowRow;
 import java.util.List;
 import java.util.concurrent.ThreadLocalRandom;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 import reactor.core.publisher.Flux;
 import reactor.core.publisher.Mono;
 
 /** Copies the index of workflows. Does nothing if a store has no usable one. */
 record IndexCopy(StateStore source, StateStore target) {
+
+    private static final Logger LOG = LoggerFactory.getLogger(DataMove.class);
 
     Mono<Void> copy(CopyContext context) {
         return open(source, context)
@@ -36,6 +41,11 @@ record IndexCopy(StateStore source, StateStore target) {
         return Mono.just(store)
                 .ofType(IndexedStore.class)
                 .flatMap(indexed -> indexed.workflowIndex(app.namespaceOrDefault() + "/" + app.appId()))
+                .doOnError(
+                        IndexUnusableException.class,
+                        unusable -> LOG.warn(
+                                "The move leaves out the index of workflows: {} (cure: if a search then misses workflows, call POST /v1.0-alpha1/workflows/reindex)",
+                                ErrorMessages.of(unusable)))
                 .onErrorComplete(IndexUnusableException.class);
     }
 

@@ -124,8 +124,7 @@ public final class TaskQuery {
         return value;
     }
 
-    @Nullable
-    TaskState state() {
+    @Nullable TaskState state() {
         return state;
     }
 

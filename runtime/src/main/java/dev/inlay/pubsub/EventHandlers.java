@@ -58,8 +58,7 @@ final class EventHandlers {
     }
 
     /** Null if the subscription has not been declared. */
-    @Nullable
-    ListenerContract contract(Subscription subscription) {
+    @Nullable ListenerContract contract(Subscription subscription) {
         return contracts.get(subscription);
     }
 

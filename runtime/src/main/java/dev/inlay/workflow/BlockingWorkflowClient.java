@@ -219,8 +219,7 @@ public interface BlockingWorkflowClient {
      * @param id the id of the workflow
      * @return the status and other information, or {@code null} if no workflow has the id
      */
-    @Nullable
-    WorkflowInfo get(String id);
+    @Nullable WorkflowInfo get(String id);
 
     /**
      * Searches the workflows of this application. The search uses an index that lags behind by about a second.

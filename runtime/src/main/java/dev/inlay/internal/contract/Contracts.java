@@ -199,8 +199,7 @@ public final class Contracts {
     }
 
     /** Null if work with this stamp can be read now. */
-    @Nullable
-    Mono<Void> loading(@Nullable String stamp) {
+    @Nullable Mono<Void> loading(@Nullable String stamp) {
         if (stamp != null) {
             lookUp(List.of(Stamp.fingerprintOf(stamp)));
         }

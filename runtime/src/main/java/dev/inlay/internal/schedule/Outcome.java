@@ -23,7 +23,8 @@ public record Outcome(Kind kind, String reason, @Nullable RetryDecision retry, S
     public static final Outcome DECLARED_ELSEWHERE = declined("another instance has declared its schedule");
 
     private static final int MAX_REASON = 300;
-    private static final int MAX_STACK_TRACE = 6000;
+    /** A method's own trace is shortened by its frames, to this many bytes. */
+    public static final int MAX_STACK_TRACE = 8000;
 
     /** What it means for the attempts of the trigger. */
     public enum Kind {

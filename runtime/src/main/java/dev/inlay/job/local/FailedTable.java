@@ -31,8 +31,7 @@ final class FailedTable {
     private long added;
     private long bytes;
 
-    @Nullable
-    KeptTrigger get(String id) {
+    @Nullable KeptTrigger get(String id) {
         Entry entry = byId.get(id);
         return entry == null ? null : entry.trigger();
     }
@@ -91,8 +90,7 @@ final class FailedTable {
         return of(method).bytes;
     }
 
-    @Nullable
-    KeptTrigger oldest(String method) {
+    @Nullable KeptTrigger oldest(String method) {
         Map.Entry<Rank, KeptTrigger> first = of(method).triggers.firstEntry();
         return first == null ? null : first.getValue();
     }

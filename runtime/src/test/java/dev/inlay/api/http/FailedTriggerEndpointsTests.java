@@ -98,7 +98,8 @@ class FailedTriggerEndpointsTests {
         assertThat(call(HttpMethod.GET, "jobs/-/tasks?state=failed&text=second&stackTraces=false"))
                 .isEqualTo("{\"tasks\":[{\"name\":\"second\",\"method\":\"(other)\",\"state\":\"FAILED\","
                         + "\"time\":\"1970-01-01T00:00:13Z\",\"failedAttempts\":4,\"arguments\":{\"id\":1},"
-                        + "\"failedId\":\"" + newestId() + "\",\"reason\":\"the application has responded with status 500\"}],"
+                        + "\"failedId\":\"" + newestId()
+                        + "\",\"reason\":\"the application has responded with status 500\"}],"
                         + "\"complete\":true}");
         assertThat(call(HttpMethod.GET, "jobs/-/tasks?limit=1&arguments=false"))
                 .contains("second", "nextPageToken")

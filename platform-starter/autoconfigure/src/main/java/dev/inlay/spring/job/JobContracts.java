@@ -19,8 +19,7 @@ import org.jspecify.annotations.Nullable;
 record JobContracts(Contracts contracts, JsonCodec json, Supplier<JsonCodec> checkedJson) {
 
     /** Returns null for a method that gets no data. */
-    @Nullable
-    ContractReader declare(AnnotatedJob method, JobDefinition definition) {
+    @Nullable ContractReader declare(AnnotatedJob method, JobDefinition definition) {
         if (method.isHandler()) {
             Type data = JobMethod.of(method.method()).dataType();
             Declaration job = of(WorkKind.JOB, definition);

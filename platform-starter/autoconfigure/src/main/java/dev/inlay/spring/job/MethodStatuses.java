@@ -41,8 +41,7 @@ final class MethodStatuses {
     }
 
     /** Null if the store cannot be read. While the store is slow, and on an event loop, the result is that of the previous read. */
-    @Nullable
-    JobMethodStatus get(String method) {
+    @Nullable JobMethodStatus get(String method) {
         if (refreshes.tryAcquire() && !isReading.getAndSet(true)) {
             refresh();
         }
@@ -50,8 +49,7 @@ final class MethodStatuses {
     }
 
     /** The number of failed triggers of a method; null as for {@link #get}. */
-    @Nullable
-    Long failed(String method) {
+    @Nullable Long failed(String method) {
         return get(method) == null ? null : failed.get(method);
     }
 

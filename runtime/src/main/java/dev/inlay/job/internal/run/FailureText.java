@@ -2,11 +2,10 @@ package dev.inlay.job.internal.run;
 
 import dev.inlay.error.ErrorMessages;
 import dev.inlay.internal.failure.StackTraces;
+import dev.inlay.internal.schedule.Outcome;
 
 /** An exception as the history and a failed trigger keep it. */
 final class FailureText {
-
-    private static final int MAX_BYTES = 8_000;
 
     /** Leaves half of the reason of a failed trigger for the root cause. */
     private static final int MAX_WRAPPER = 150;
@@ -14,7 +13,7 @@ final class FailureText {
     private FailureText() {}
 
     static String of(Throwable failure) {
-        return StackTraces.of(failure, MAX_BYTES);
+        return StackTraces.of(failure, Outcome.MAX_STACK_TRACE);
     }
 
     /** Does not split a character. */

@@ -94,8 +94,7 @@ final class RunReporter {
     }
 
     /** Returns the run as it has ended; null if it has not begun, or has no result. */
-    @Nullable
-    JobRun remove(ActiveRun run) {
+    @Nullable JobRun remove(ActiveRun run) {
         JobRun last = run.snapshot(instance.get(), RunLog.MAX_SIZE);
         JobRun result = last == null || last.state() == JobRun.State.RUNNING ? null : last;
         JobData data = run.job().data();

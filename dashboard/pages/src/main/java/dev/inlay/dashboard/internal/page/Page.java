@@ -26,8 +26,7 @@ record Page(String path, String name, Content content, boolean isList) {
     /**
      * The values of the placeholders, still encoded; null if the path of a request belongs to another page.
      */
-    @Nullable
-    Map<String, String> placeholders(String actual) {
+    @Nullable Map<String, String> placeholders(String actual) {
         if (!path.endsWith(PLACEHOLDER)) {
             return actual.equals(path) ? Map.of() : null;
         }

@@ -9,13 +9,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.tuple;
 import static org.awaitility.Awaitility.await;
 
-import dev.inlay.InlayRuntime;
-import dev.inlay.job.BlockingJobClient;
 import ch.qos.logback.classic.Logger;
 import ch.qos.logback.classic.spi.ILoggingEvent;
 import ch.qos.logback.core.AppenderBase;
-import java.util.concurrent.CopyOnWriteArrayList;
-import org.slf4j.LoggerFactory;
+import dev.inlay.InlayRuntime;
+import dev.inlay.job.BlockingJobClient;
 import dev.inlay.job.Durable;
 import dev.inlay.job.JobClient;
 import dev.inlay.job.JobRun;
@@ -37,6 +35,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
@@ -48,6 +47,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
+import org.slf4j.LoggerFactory;
 import org.springframework.boot.SpringApplication;
 import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
 import org.springframework.context.ConfigurableApplicationContext;
@@ -63,7 +63,8 @@ class LargeTaskSearchTests {
     /** For one statement. The table has about 60,000. */
     private static final int MAX_BLOCKS = 3_000;
 
-    private static final String COLUMNS = "job_key, generation, queue, due_at, tick_at, created_at, triggered, failures, definition, data";
+    private static final String COLUMNS =
+            "job_key, generation, queue, due_at, tick_at, created_at, triggered, failures, definition, data";
 
     private static EmbeddedPostgres server;
     private static JdbcTemplate sql;
@@ -115,7 +116,8 @@ class LargeTaskSearchTests {
         // As autovacuum would. Until then, a count reads a block of the table for each of its 10,000 tasks.
         sql.execute("vacuum analyze");
         // It counts all failed triggers, and does so again only after an hour.
-        await().atMost(LIMIT).until(() -> warnings.stream().anyMatch(line -> line.contains("'mail' of shop has 200004 failed triggers")));
+        await().atMost(LIMIT).until(() -> warnings.stream()
+                .anyMatch(line -> line.contains("'mail' of shop has 200004 failed triggers")));
     }
 
     private static List<String> warningsOf(String logger) {
@@ -139,15 +141,22 @@ class LargeTaskSearchTests {
             }
             await().atMost(LIMIT).until(() -> count(FAILED) == 3);
         }
-        jobs.enqueue(Shop.class, shop -> shop.mail(true), TaskOptions.now().withKey("sent-1").withLabel("Sent for order 4700"));
-        named(TaskOptions.now().withConcurrencyKey("zebra")).forEach(options -> jobs.enqueue(Shop.class, Shop::print, options));
+        jobs.enqueue(
+                Shop.class,
+                shop -> shop.mail(true),
+                TaskOptions.now().withKey("sent-1").withLabel("Sent for order 4700"));
+        named(TaskOptions.now().withConcurrencyKey("zebra"))
+                .forEach(options -> jobs.enqueue(Shop.class, Shop::print, options));
         named(TaskOptions.now()).forEach(options -> jobs.enqueue(Shop.class, Shop::pay, options));
         await().atMost(LIMIT).untilAsserted(() -> assertThat(List.of(count(RETRYING), count(SUCCEEDED), count(DUE)))
                 .containsExactly(3L, 1L, 3L));
     }
 
     private static List<TaskOptions> named(TaskOptions due) {
-        return List.of(due.withKey("order-4711"), due.withLabel("Mail for order 4712"), due.withKey("x").withLabel("Mail for order 4713"));
+        return List.of(
+                due.withKey("order-4711"),
+                due.withLabel("Mail for order 4712"),
+                due.withKey("x").withLabel("Mail for order 4713"));
     }
 
     private static long count(TaskState state) {
@@ -156,9 +165,15 @@ class LargeTaskSearchTests {
 
     private static void addOthers() {
         jobs.enqueue(Shop.class, shop -> shop.mail(false), TaskOptions.now().withKey("failed-0000000"));
-        jobs.enqueue(Shop.class, shop -> shop.mail(true), TaskOptions.after(Duration.ofDays(1)).withKey("later-0000000"));
+        jobs.enqueue(
+                Shop.class,
+                shop -> shop.mail(true),
+                TaskOptions.after(Duration.ofDays(1)).withKey("later-0000000"));
         jobs.enqueue(Shop.class, Shop::print, TaskOptions.now().withKey("together-0000000"));
-        jobs.enqueue(Shop.class, Shop::print, TaskOptions.now().withKey("tenant-0000000").withConcurrencyKey("t00000"));
+        jobs.enqueue(
+                Shop.class,
+                Shop::print,
+                TaskOptions.now().withKey("tenant-0000000").withConcurrencyKey("t00000"));
         await().atMost(LIMIT).until(() -> count(FAILED) == 4 && count(DUE) == 5);
         String renamed = "replace(job_key, '0000000', number)";
         copy("failed", 200_000, "left(job_key, -16) || left(md5(number), 16)", "queue", "due_at + copy");
@@ -173,8 +188,7 @@ class LargeTaskSearchTests {
                 select %s, generation, %s, %s, tick_at, created_at, triggered, failures,
                   overlay(definition placing number::bytea from position('0000000'::bytea in definition)), data
                 from (select * from inlay_cluster_jobs where position(?::bytea in definition) > 0 offset 0) task,
-                  (select copy, lpad(copy::text, 7, '0') as number from generate_series(1, ?) copy) copies"""
-                        .formatted(COLUMNS, newKey, queue, time), key + "-0000000", count);
+                  (select copy, lpad(copy::text, 7, '0') as number from generate_series(1, ?) copy) copies""".formatted(COLUMNS, newKey, queue, time), key + "-0000000", count);
     }
 
     /** As another instance reports them. */
@@ -185,12 +199,24 @@ class LargeTaskSearchTests {
             Instant time = start.plusSeconds(second);
             List<JobRun> runs = IntStream.range(second * 1000, second * 1000 + 1000)
                     .mapToObj(i -> new JobRun(
-                            "run" + i, TaskNames.of("mail", "done" + i + "-x"), "mail", JobRun.State.SUCCEEDED, 1, time, time,
-                            Duration.ZERO, "other", null, null, List.of()))
+                            "run" + i,
+                            TaskNames.of("mail", "done" + i + "-x"),
+                            "mail",
+                            JobRun.State.SUCCEEDED,
+                            1,
+                            time,
+                            time,
+                            Duration.ZERO,
+                            "other",
+                            null,
+                            null,
+                            List.of()))
                     .toList();
             Map<String, TaskText> texts = runs.stream()
-                    .collect(Collectors.toMap(JobRun::id, run -> new TaskText(TaskNames.keyOf(run.job()), null, "[true]")));
-            registry.control(ControlCall.REPORT, new RunReport("other", null, runs, texts, HistoryLimits.DEFAULT, false))
+                    .collect(Collectors.toMap(
+                            JobRun::id, run -> new TaskText(TaskNames.keyOf(run.job()), null, "[true]")));
+            registry.control(
+                            ControlCall.REPORT, new RunReport("other", null, runs, texts, HistoryLimits.DEFAULT, false))
                     .block(LIMIT);
         }
     }
@@ -220,8 +246,10 @@ class LargeTaskSearchTests {
 
     @Test
     void theTableIsLarge() {
-        assertThat(sql.queryForObject("select count(*) from inlay_cluster_jobs", Long.class)).isGreaterThan(1_000_000);
-        assertThat(sql.queryForObject("select count(distinct queue) from inlay_cluster_jobs", Long.class)).isGreaterThan(100_000);
+        assertThat(sql.queryForObject("select count(*) from inlay_cluster_jobs", Long.class))
+                .isGreaterThan(1_000_000);
+        assertThat(sql.queryForObject("select count(distinct queue) from inlay_cluster_jobs", Long.class))
+                .isGreaterThan(100_000);
     }
 
     @ParameterizedTest

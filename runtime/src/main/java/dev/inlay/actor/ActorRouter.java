@@ -376,6 +376,9 @@ final class ActorRouter implements IncomingActorCalls, RuntimeActorCalls {
         // Other instances must not reach other routes of the application.
         Actors.ActorNames.check("actorId", actor.id());
         HostedType type = actors.type(actor.type());
+        if (type.host() instanceof RuntimeHost own && own.needsNoTurn(request.method())) {
+            return own.stream(actor, request).next();
+        }
         // Not for reminders: their slots limit them, and a refusal would use up an attempt.
         actors.checkRoomFor(actor);
         String chain = type.settings().maxCallDepth() == 0 ? null : chainOf(request);

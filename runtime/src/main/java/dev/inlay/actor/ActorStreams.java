@@ -57,6 +57,16 @@ final class ActorStreams {
                         location.orElseThrow(() -> InlayException.of(ActorError.NO_ADDRESS, actor)), actor, request));
     }
 
+    /** Cheaper than a stream for one response, because such calls reuse their gRPC streams. See {@link RuntimeHost#needsNoTurn}. */
+    Mono<InvokeResponse> callRemoteOnce(ActorKey actor, InvokeRequest request) {
+        return Mono.defer(() -> {
+            ActorLocation location = placement.find(actor.type(), actor.id());
+            return location == null || location.isLocal()
+                    ? Mono.error(InlayException.of(ActorError.NO_ADDRESS, actor))
+                    : remote.invoke(location.address(), location.appId(), actor.type(), actor.id(), request);
+        });
+    }
+
     private Mono<?> awaitMove(ActorKey actor, ActorLocation from) {
         return locations(actor)
                 .filter(location -> !location.equals(Optional.of(from)))

@@ -41,6 +41,11 @@ record ReservedActors(
     }
 
     @Override
+    public Mono<InvokeResponse> invokeRemoteOnce(ActorKey actor, InvokeRequest request) {
+        return router.streams().callRemoteOnce(actor, withCaller(request));
+    }
+
+    @Override
     public Flux<InvokeResponse> follow(ActorKey actor, Supplier<InvokeRequest> request) {
         return router.streams().follow(actor, () -> withCaller(request.get()));
     }

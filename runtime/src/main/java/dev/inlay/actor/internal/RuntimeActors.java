@@ -19,6 +19,9 @@ public interface RuntimeActors {
     /** Calls a method of an actor, wherever it is. */
     Mono<InvokeResponse> invoke(ActorKey actor, InvokeRequest request);
 
+    /** One attempt of a call of an actor in another instance. Fails at once if placement names no such instance now. */
+    Mono<InvokeResponse> invokeRemoteOnce(ActorKey actor, InvokeRequest request);
+
     /**
      * The responses to a call of {@link RuntimeHost#stream}, from each instance that has the actor in turn. Never ends, and never fails.
      *

@@ -14,6 +14,11 @@ public interface RuntimeHost extends ActorHost {
     /** Calls a method with a stream of responses. It has no turn, and does not activate the actor. */
     Flux<InvokeResponse> stream(ActorKey actor, InvokeRequest request);
 
+    /** Whether an ordinary call of a method gets the first response of {@link #stream}, and so has no turn either. */
+    default boolean needsNoTurn(String method) {
+        return false;
+    }
+
     /**
      * Throws an exception if this instance must not pass reminders on to the host.
      *

@@ -53,6 +53,11 @@ record ActorHosts(Map<String, ActorHost> byType, WorkflowAccess access) implemen
     }
 
     @Override
+    public boolean needsNoTurn(String method) {
+        return method.equals(Protocol.AWAIT_END);
+    }
+
+    @Override
     public void checkReminderFrom(@Nullable AppIdentity sender) {
         try {
             access.checkReminderFrom(sender);

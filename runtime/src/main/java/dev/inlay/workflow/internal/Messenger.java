@@ -237,6 +237,14 @@ final class Messenger {
                 .flatMap(Messenger::statusIn);
     }
 
+    /** Asks another instance: see {@link Protocol#AWAIT_END}. Empty if there is no such workflow. */
+    Mono<WorkflowMetadata> endOrStatus(String instanceId) {
+        return actors.invokeRemoteOnce(
+                        types.workflow(instanceId), request(Protocol.AWAIT_END, PROTOBUF, Empty.getDefaultInstance()))
+                .filter(response -> response.status() != Protocol.NOT_FOUND)
+                .flatMap(Messenger::statusIn);
+    }
+
     /** The statuses that the host of a workflow reports, wherever it moves. Never ends. */
     Flux<WorkflowMetadata> statuses(String appId, String instanceId) {
         return Flux.defer(() -> actors.follow(

@@ -39,6 +39,9 @@ final class Protocol {
 
     static final String RETRY = "InlayRetry";
 
+    /** Responds with the last status of a workflow, or after a second with its current one, or with {@link #notFound}. It has no turn. */
+    static final String AWAIT_END = "InlayAwaitEnd";
+
     static final String FORCE = "PurgeForce";
     static final String BY_RETENTION = "PurgeRetentionCall";
 

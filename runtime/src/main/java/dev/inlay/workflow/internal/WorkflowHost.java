@@ -84,20 +84,24 @@ final class WorkflowHost implements ActorHosts.Streaming {
     /** The current status if there is one, and each later one up to the end. Holds no activation. */
     @Override
     public Flux<InvokeResponse> stream(ActorKey key, InvokeRequest request) {
-        if (!request.method().equals(Protocol.WAIT_FOR_STATUS)) {
+        if (request.method().equals(Protocol.AWAIT_END)) {
+            return respond(client.get().localEndOrStatus(key.id()));
+        } else if (!request.method().equals(Protocol.WAIT_FOR_STATUS)) {
             return Flux.error(new ActorMethodNotFoundException(key, request.method()));
         } else if (Protocol.has(request, Protocol.FETCH_ONLY) || Protocol.has(request, Protocol.CHECK_ENDED)) {
-            return client.get()
-                    .status(key.id())
-                    .map(Protocol::typedResponse)
-                    .defaultIfEmpty(Protocol.notFound())
-                    .flux();
+            return respond(client.get().status(key.id()));
         }
         return client.get()
                 .localStatuses(key.id())
                 .takeUntil(Workflows::hasEnded)
                 .onBackpressureLatest()
                 .map(Protocol::typedResponse);
+    }
+
+    private static Flux<InvokeResponse> respond(Mono<WorkflowMetadata> status) {
+        return status.map(Protocol::typedResponse)
+                .defaultIfEmpty(Protocol.notFound())
+                .flux();
     }
 
     void workerConnected() {

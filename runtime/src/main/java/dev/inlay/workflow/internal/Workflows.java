@@ -9,6 +9,7 @@ import dev.inlay.protocol.internal.workflow.PurgingParent;
 import dev.inlay.protocol.internal.workflow.RerunWorkflowFromEventRequest;
 import dev.inlay.protocol.internal.workflow.WorkflowMetadata;
 import dev.inlay.time.TimeSource;
+import dev.inlay.time.internal.Handoff;
 import dev.inlay.workflow.internal.core.Arrival;
 import dev.inlay.workflow.internal.core.Instance;
 import dev.inlay.workflow.internal.core.Refusal;
@@ -33,6 +34,12 @@ public final class Workflows implements WorkflowOperations {
 
     /** Most waits for a workflow in this instance are over before it can move, and so need not watch placement. */
     private static final Duration FOLLOW_DELAY = Duration.ofSeconds(1);
+
+    /** How long the host of a workflow waits for its end before it responds with the current status. */
+    private static final Duration END_WAIT = Duration.ofSeconds(1);
+
+    /** A host that is paused or cut off must not hide a result that the store has. */
+    private static final Duration END_WAIT_TIMEOUT = END_WAIT.plusMillis(500);
 
     private final RuntimeActors actors;
     private final ActorTypes types;
@@ -230,6 +237,27 @@ public final class Workflows implements WorkflowOperations {
     public Mono<WorkflowMetadata> awaitUnlessPurged(String instanceId, Predicate<WorkflowMetadata> condition) {
         return ClientRetries.firstUnlessPurged(
                 status(instanceId), poll -> statuses(instanceId, retries.polled(poll)), condition);
+    }
+
+    /**
+     * The same as {@link #status}, for a caller that wants the end. The instance that hosts the workflow waits a moment for the end, so that a
+     * short workflow needs neither a read of its history nor a stream. The store answers if that instance does not, as an earlier release.
+     */
+    public Mono<WorkflowMetadata> endOrStatus(String instanceId) {
+        return Mono.defer(() -> actors.isHere(types.workflow(instanceId))
+                ? status(instanceId)
+                : Handoff.lettingTimePass(
+                                time.scheduler(),
+                                messenger.endOrStatus(instanceId).timeout(END_WAIT_TIMEOUT, time.scheduler()))
+                        .onErrorResume(error -> status(instanceId)));
+    }
+
+    /** For a workflow in this instance: see {@link Protocol#AWAIT_END}. */
+    Mono<WorkflowMetadata> localEndOrStatus(String instanceId) {
+        Mono<WorkflowMetadata> status = status(instanceId);
+        return ClientRetries.firstUnlessPurged(
+                        status, poll -> Flux.merge(watchers.watch(instanceId), poll), Workflows::hasEnded)
+                .timeout(END_WAIT, status, time.scheduler());
     }
 
     /** Waits for the end of a workflow that the caller has just read. A remote host reports the status, so the first poll can wait. */

@@ -359,7 +359,7 @@ final class BeanLab implements AutoCloseable {
         return hosts.get(0).client(outbox);
     }
 
-    private WorkflowClient clientOf(int number) {
+    WorkflowClient clientOf(int number) {
         return hosts.get(number).client(null);
     }
 

@@ -28,6 +28,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
@@ -83,6 +84,11 @@ final class Lab {
     boolean returnsTokens = true;
     int lossPercentage;
     int workflowTasks;
+    int openedStreams;
+
+    /** The methods that no instance has for calls of another instance, as if it ran an earlier release. */
+    Set<String> unknownMethods = Set.of();
+
     WorkflowSettings settings;
 
     private final int size;
@@ -109,9 +115,11 @@ final class Lab {
             @Override
             public Mono<InvokeResponse> invoke(
                     PeerAddress address, String appId, String type, String id, InvokeRequest request) {
+                InvokeRequest received =
+                        unknownMethods.contains(request.method()) ? Protocol.request("Unknown") : request;
                 return network.call(
                         () -> reach(instances.get(address.port()), peer -> peer.client(IncomingActorCalls.class)
-                                .invoke(type, id, request)),
+                                .invoke(type, id, received)),
                         Lab::lost);
             }
 
@@ -126,6 +134,7 @@ final class Lab {
             @Override
             public Flux<InvokeResponse> stream(
                     PeerAddress address, String appId, String type, String id, InvokeRequest request) {
+                openedStreams++;
                 LabInstance peer = instances.get(address.port());
                 return network.latency()
                         .thenMany(peer.client(RuntimeActorCalls.class).stream(type, id, request))

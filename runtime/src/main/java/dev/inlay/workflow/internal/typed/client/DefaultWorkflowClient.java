@@ -307,7 +307,7 @@ public final class DefaultWorkflowClient implements WorkflowClient {
     @Override
     public <R> Mono<R> result(String id, TypeRef<R> type) {
         Mono<R> result = call(id, workflows -> deliveries
-                .read(id, workflows.status(id))
+                .read(id, workflows.endOrStatus(id))
                 .switchIfEmpty(Mono.error(Refusal.NOT_FOUND::exception))
                 .filter(Workflows::hasEnded)
                 .switchIfEmpty(

@@ -54,7 +54,10 @@ public final class Benchmarks {
                 List.of(WorkflowBenchmark::onRedis, WorkflowBenchmark::onPostgres, WorkflowBenchmark::ofClasses));
         all.put(
                 "jdbc-workflows",
-                List.of(JdbcWorkflowBenchmark::onOneInstance, JdbcWorkflowBenchmark::onThreeInstances));
+                List.of(
+                        JdbcWorkflowBenchmark::onOneInstance,
+                        JdbcWorkflowBenchmark::onThreeInstances,
+                        JdbcWorkflowBenchmark::inThreeApplications));
         all.put("jobs", List.of(JobBenchmark::onPostgres));
         all.put("task-growth", List.of(JobBenchmark::growth));
         all.put("growth", List.of(GrowthBenchmark::run));

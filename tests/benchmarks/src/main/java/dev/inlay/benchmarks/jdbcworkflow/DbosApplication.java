@@ -31,7 +31,7 @@ final class DbosApplication {
     static Driver start(Rig rig, String url, int instances) throws IOException {
         return new Driver(
                 rig,
-                Rig.Compilers.BOTH,
+                Workload.compilers(instances),
                 DbosSetup.libraries(rig),
                 DbosApplication.class,
                 List.of(),

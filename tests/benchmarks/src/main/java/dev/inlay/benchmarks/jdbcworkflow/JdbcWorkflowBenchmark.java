@@ -17,6 +17,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /** Compares Inlay with DBOS, as "raw", on one PostgreSQL server with fsync and added latency. Each instance has 16 connections. */
@@ -28,11 +29,36 @@ public final class JdbcWorkflowBenchmark {
     private JdbcWorkflowBenchmark() {}
 
     public static void onOneInstance(Rig rig, Consumer<Row> rows) throws IOException {
-        run(rig, rows, 1);
+        if (Stream.of(Workload.values()).noneMatch(each -> rig.settings().includes(each.work(1)))) {
+            return;
+        }
+        Comparison comparison = withDbos(rig, rows, 1, false);
+        comparison.measure(Workload.PLAIN.work(1));
+        comparison.measureWithVariant(Workload.TRANSACTIONAL.work(1), Workload.DIRECT_START.work(1));
+        comparison.measureWithVariant(Workload.QUEUED.work(1), Workload.WITHOUT_QUEUE.work(1));
     }
 
+    /** Has no queued work, because an instance of DBOS has a queue of its own, which is no limit across instances. */
     public static void onThreeInstances(Rig rig, Consumer<Row> rows) throws IOException {
-        run(rig, rows, 3);
+        String[] alone = IntStream.rangeClosed(1, 3)
+                .mapToObj(instance -> Replicas.alone(Workload.TRANSACTIONAL.work(3), instance))
+                .toArray(String[]::new);
+        if (!rig.settings().includes(Workload.PLAIN.work(3), Workload.TRANSACTIONAL.work(3))
+                && !rig.settings().includes(alone)) {
+            return;
+        }
+        Comparison comparison = withDbos(rig, rows, 3, false);
+        comparison.measureFirstMinuteAndSteady(Workload.PLAIN.work(3), false);
+        comparison.measureWithVariant(Workload.TRANSACTIONAL.work(3), Workload.DIRECT_START.work(3));
+        comparison.measure(alone);
+    }
+
+    /** The control for {@link #onThreeInstances}: what three JVMs cost that exchange nothing. */
+    public static void inThreeApplications(Rig rig, Consumer<Row> rows) throws IOException {
+        String work = Workload.PLAIN.work(3) + Replicas.SEPARATE;
+        if (rig.settings().includes(work)) {
+            withDbos(rig, rows, 3, true).measure(work);
+        }
     }
 
     /** Compares Inlay on MySQL or MariaDB with Inlay on PostgreSQL, as "raw". */
@@ -43,31 +69,25 @@ public final class JdbcWorkflowBenchmark {
             return;
         }
         Comparison comparison = new Comparison(rig, rows, PACE);
-        comparison.add(Contender.RAW, inlay(rig.own(Postgres.withFsync()), 1, suffix));
-        comparison.add(Contender.EMBEDDED, inlay(rig.own(new MySql(rig, vendor)), 1, suffix));
+        comparison.add(Contender.RAW, inlay(rig.own(Postgres.withFsync()), 1, false, suffix));
+        comparison.add(Contender.EMBEDDED, inlay(rig.own(new MySql(rig, vendor)), 1, false, suffix));
         comparison.measure(works);
     }
 
-    private static void run(Rig rig, Consumer<Row> rows, int instances) throws IOException {
-        if (Stream.of(Workload.values()).noneMatch(each -> rig.settings().includes(each.work(instances)))) {
-            return;
-        }
+    private static Comparison withDbos(Rig rig, Consumer<Row> rows, int instances, boolean areSeparate)
+            throws IOException {
         Postgres postgres = rig.own(Postgres.withFsync());
         Comparison comparison = new Comparison(rig, rows, PACE);
         comparison.add(
-                Contender.RAW, (its, contender) -> new Replicas(its, postgres, instances, DbosApplication::start));
-        comparison.add(Contender.EMBEDDED, inlay(postgres, instances, ""));
-        comparison.measure(Workload.PLAIN.work(instances));
-        comparison.measureWithVariant(Workload.TRANSACTIONAL.work(instances), Workload.DIRECT_START.work(instances));
-        // An instance of DBOS has a queue of its own, which is no limit across instances.
-        if (instances == 1) {
-            comparison.measureWithVariant(Workload.QUEUED.work(instances), Workload.WITHOUT_QUEUE.work(instances));
-        }
+                Contender.RAW,
+                (its, contender) -> new Replicas(its, postgres, instances, areSeparate, DbosApplication::start));
+        comparison.add(Contender.EMBEDDED, inlay(postgres, instances, areSeparate, ""));
+        return comparison;
     }
 
-    private static Comparison.Start inlay(DatabaseServer server, int instances, String suffix) {
-        return (its, contender) ->
-                new Replicas(its, server, instances, (rig, url, all) -> startInlay(rig, server, url, all, suffix));
+    private static Comparison.Start inlay(DatabaseServer server, int instances, boolean areSeparate, String suffix) {
+        return (its, contender) -> new Replicas(
+                its, server, instances, areSeparate, (rig, url, all) -> startInlay(rig, server, url, all, suffix));
     }
 
     /** Hikari's default of 10 connections and Inlay's default of 6 make 16. */
@@ -85,6 +105,11 @@ public final class JdbcWorkflowBenchmark {
         String[] arguments = Stream.concat(Stream.of(Integer.toString(instances)), Stream.of(properties))
                 .toArray(String[]::new);
         return new Driver(
-                rig, Rig.Compilers.BOTH, server.libraries(rig.settings()), MvcApplication.class, List.of(), arguments);
+                rig,
+                Workload.compilers(instances),
+                server.libraries(rig.settings()),
+                MvcApplication.class,
+                List.of(),
+                arguments);
     }
 }

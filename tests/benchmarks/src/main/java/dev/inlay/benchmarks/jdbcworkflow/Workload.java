@@ -2,6 +2,7 @@ package dev.inlay.benchmarks.jdbcworkflow;
 
 import dev.inlay.benchmarks.load.Driver;
 import dev.inlay.benchmarks.load.Operation;
+import dev.inlay.benchmarks.rig.Rig;
 import dev.inlay.benchmarks.rig.Settings;
 import java.util.HashMap;
 import java.util.Map;
@@ -44,6 +45,11 @@ enum Workload {
 
     String work(int instances) {
         return "JDBC workflow, " + (instances == 1 ? "1 instance, " : instances + " instances, ") + label;
+    }
+
+    /** The compilers C2 of several JVMs would have the cores of a small machine for longer than any warm-up. */
+    static Rig.Compilers compilers(int instances) {
+        return instances == 1 ? Rig.Compilers.BOTH : Rig.Compilers.C1;
     }
 
     /** The code of each workflow. */

@@ -115,6 +115,11 @@ public final class Comparison {
      * figure, because they share an application that is warm by then.
      */
     public void measureFirstMinuteAndSteady(String work) {
+        measureFirstMinuteAndSteady(work, true);
+    }
+
+    /** The same, with or without the latency. */
+    public void measureFirstMinuteAndSteady(String work, boolean withLatency) {
         measure(work, runs -> {
             Duration length = Collections.min(List.of(FIRST_MINUTE, settings.warmUpLimit()));
             List<Run> cold = runs.stream()
@@ -130,7 +135,7 @@ public final class Comparison {
                         Run::rate);
                 report("", "CPU µs", inMode(mode, cold), Run::cpuTime);
             }
-            compare(work, runs, false, true);
+            compare(work, runs, false, withLatency);
         });
     }
 

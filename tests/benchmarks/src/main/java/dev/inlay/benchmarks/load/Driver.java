@@ -34,6 +34,9 @@ public final class Driver implements Entrant {
     /** In place of a rate: as fast as the responses allow. */
     private static final int CLOSED_LOOP = 0;
 
+    /** The same with one caller. */
+    private static final int ONE_CALLER = -1;
+
     private final int port;
     private final ChildProcess process;
     private final List<MeasuredProcess> processes;
@@ -124,21 +127,29 @@ public final class Driver implements Entrant {
     }
 
     private static String run(LoadGenerator generator, Operation operation, Duration length, int rate) {
-        if (rate != CLOSED_LOOP) {
+        if (rate > CLOSED_LOOP) {
             return new FixedRate(rate).latency(operation, length).toString();
         }
         if (length.isZero()) {
             HttpApiClient.awaitSuccess(operation::call);
         }
-        Round round = generator.run(operation, length);
+        Round round = (rate == ONE_CALLER ? new LoadGenerator(1) : generator).run(operation, length);
         return round.calls() + " " + round.elapsed();
     }
 
     @Override
     public @Nullable Load load(String work) {
+        return load(work, CLOSED_LOOP);
+    }
+
+    @Nullable Load loadOfOneCaller(String work) {
+        return load(work, ONE_CALLER);
+    }
+
+    private @Nullable Load load(String work, int callers) {
         AtomicReference<String> first = new AtomicReference<>("");
         process.awaitReady(() -> {
-            first.set(exchange(work, Duration.ZERO, CLOSED_LOOP));
+            first.set(exchange(work, Duration.ZERO, callers));
             return true;
         });
         if (UNKNOWN.equals(first.get())) {
@@ -147,7 +158,7 @@ public final class Driver implements Entrant {
         return new Load() {
             @Override
             public Round run(Duration length) throws IOException {
-                String[] response = exchange(work, length, CLOSED_LOOP).split(" ", 2);
+                String[] response = exchange(work, length, callers).split(" ", 2);
                 return new Round(Long.parseLong(response[0]), Duration.parse(response[1]));
             }
 

@@ -114,6 +114,10 @@ final class ComponentRelay {
         }
     }
 
+    boolean isInRound() {
+        return wakes.get() > 0;
+    }
+
     /** Completes when a round has ended that begins after this call, which must be followed by a {@link #wake}. */
     Mono<Void> endOfNextRound() {
         return Objects.requireNonNull(nextRound.get()).asMono();

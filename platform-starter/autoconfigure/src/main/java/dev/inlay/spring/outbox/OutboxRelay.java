@@ -51,7 +51,7 @@ final class OutboxRelay {
     private final TimeSource time;
     private final Duration pollInterval;
     private final Predicate<String> isInMemory;
-    private final Map<String, ComponentRelay> components = new ConcurrentHashMap<>();
+    private final ComponentRelays components;
     private final SendingOrder inMemory = new SendingOrder();
     private final WorkflowLookups workflows;
     private final JobChangeOrder jobs;
@@ -94,9 +94,9 @@ final class OutboxRelay {
         this.route = new OutboxRoute(database, table, lease, relayed, time);
         this.broker = broker;
         this.time = time;
+        this.components = new ComponentRelays(name -> new ComponentRelay(name, table, lease, broker, time));
         this.workflows = new WorkflowLookups(table, time);
-        this.jobs = new JobChangeOrder(
-                table, () -> component(JobChanges.DESTINATION).wake(), time);
+        this.jobs = new JobChangeOrder(table, () -> components.wake(JobChanges.DESTINATION), time);
         this.pollInterval = settings.pollInterval();
         this.isInMemory = settings.isInMemory();
     }
@@ -181,7 +181,7 @@ final class OutboxRelay {
         String pubsub = events.get(0).pubsub();
         return route.store(events).thenReturn(() -> {
             state = TableState.READY;
-            component(pubsub).wake();
+            components.wake(pubsub);
         });
     }
 
@@ -240,7 +240,7 @@ final class OutboxRelay {
     }
 
     private boolean isOnlyInMemory(String pubsub) {
-        return isInMemory.test(pubsub) && !components.containsKey(pubsub);
+        return isInMemory.test(pubsub) && !components.has(pubsub);
     }
 
     /** Otherwise a caller that waits for a statement may be holding the connection that the statement needs. */
@@ -253,19 +253,15 @@ final class OutboxRelay {
         jobs.remember(event);
         String workflow = workflowOf(event);
         if (workflow != null) {
-            workflows.committed(workflow, component(event.pubsub()).endOfNextRound());
+            workflows.committed(workflow, components.of(event.pubsub()).endOfNextRound());
         }
-        component(event.pubsub()).wake();
+        components.wake(event.pubsub());
     }
 
     private static @Nullable String workflowOf(PublishRequest event) {
         return event.pubsub().equals(WorkflowOutbox.DESTINATION)
                 ? event.metadata().get(BrokerMessage.KEY)
                 : null;
-    }
-
-    private ComponentRelay component(String pubsub) {
-        return components.computeIfAbsent(pubsub, name -> new ComponentRelay(name, table, lease, broker, time));
     }
 
     /** The events in the table, as of a few seconds ago. */
@@ -284,8 +280,9 @@ final class OutboxRelay {
             timers.add(each(COUNT_INTERVAL, findTable().then(count())));
             timers.add(each(RETRY_INTERVAL, retryRejected()));
             timers.add(each(VacuumWatch.INTERVAL, Mono.defer(this::watchVacuum)));
-            timers.add(each(
-                    pollInterval, Mono.fromRunnable(() -> components.values().forEach(ComponentRelay::wake))));
+            OutboxPoll poll = new OutboxPoll(
+                    () -> lease.isHeld() ? table.newest() : Mono.empty(), components, pollInterval, time);
+            timers.add(each(pollInterval, poll.run()));
         }));
     }
 
@@ -370,7 +367,7 @@ final class OutboxRelay {
                 .doOnNext(counted -> {
                     groups = counted;
                     countProblem = null;
-                    counted.forEach(group -> component(group.pubsub()).wake());
+                    counted.forEach(group -> components.wake(group.pubsub()));
                 })
                 .doOnError(this::reportCount)
                 .onErrorComplete()
@@ -395,7 +392,7 @@ final class OutboxRelay {
     }
 
     private Mono<Void> retryRejected() {
-        return Flux.defer(() -> Flux.fromIterable(components.values()))
+        return Flux.defer(() -> Flux.fromIterable(components.all()))
                 .flatMap(ComponentRelay::retryRejected)
                 .then();
     }
@@ -405,7 +402,7 @@ final class OutboxRelay {
         return Mono.defer(() -> {
             timers.dispose();
             return jobs.stop()
-                    .thenMany(Flux.fromIterable(components.values()))
+                    .thenMany(Flux.fromIterable(components.all()))
                     .flatMap(ComponentRelay::stop)
                     .then(lease.release())
                     .onErrorComplete();

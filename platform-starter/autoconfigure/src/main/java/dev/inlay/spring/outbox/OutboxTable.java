@@ -246,6 +246,32 @@ final class OutboxTable {
         return read(pubsub, sql.toString(), values);
     }
 
+    /** Looks at the newest rows of all components. The primary key finds them, however large a backlog is. */
+    Mono<OutboxPoll.Sample> newest() {
+        Map<String, Object> values = new HashMap<>(Map.of("app", app, "end", Long.MAX_VALUE));
+        // For the upper bound, see OutboxFloor.
+        String aboveFloor = floor.condition("", values);
+        return database.product()
+                .flatMap(product -> database.query(
+                        "SELECT pubsub, relayed, COUNT(*) AS events, MAX(id) AS last_id FROM (SELECT id, pubsub, CASE WHEN app = :app"
+                                + " AND rejected = 0 THEN 1 ELSE 0 END AS relayed FROM " + name + " WHERE id < :end"
+                                + aboveFloor + " ORDER BY id DESC " + limit(product)
+                                + ") newest GROUP BY pubsub, relayed",
+                        values,
+                        row -> new OutboxPoll.Rows(
+                                row.text("pubsub"),
+                                row.number("relayed") == 1,
+                                row.number("events"),
+                                row.number("last_id"))))
+                .map(groups -> new OutboxPoll.Sample(
+                        groups,
+                        aboveFloor.isEmpty()
+                                && groups.stream()
+                                                .mapToLong(OutboxPoll.Rows::count)
+                                                .sum()
+                                        < BATCH));
+    }
+
     /** Those of the keys for which an event waits that is not rejected. */
     Mono<List<String>> keysWithEvents(String pubsub, List<String> keys) {
         Map<String, Object> values = new HashMap<>(Map.of("app", app, "pubsub", pubsub, "passed", 0L));

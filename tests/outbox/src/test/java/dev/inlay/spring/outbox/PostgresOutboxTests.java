@@ -14,6 +14,7 @@ import io.r2dbc.spi.ConnectionFactory;
 import io.zonky.test.db.postgres.embedded.EmbeddedPostgres;
 import java.io.IOException;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -208,6 +209,7 @@ class PostgresOutboxTests {
                             assertThat(table.count().block(LIMIT))
                                     .extracting(OutboxTable.Group::events)
                                     .containsExactly(1L, 1L, 1L);
+                            assertThat(table.newest().block(LIMIT).isComplete()).isFalse();
                             table.survey().block(LIMIT);
                         }))
                         .isBetween(1L, 150L);
@@ -309,6 +311,28 @@ class PostgresOutboxTests {
         await().atMost(LIMIT).untilAsserted(() -> assertThat(sql.queryForList(
                         "select relname from pg_class where 'vacuum_index_cleanup=on' = any(reloptions)", String.class))
                 .containsExactlyInAnyOrder(TABLE, "inlay_outbox_lease"));
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void one_query_finds_the_events_for_a_component_that_the_relay_has_not_met(boolean isReactive) {
+        String name = createDatabase();
+        SqlDatabase database = isReactive
+                ? new R2dbcDatabase(connections(name), TimeSource.system())
+                : jdbc(session(name, "postgres"));
+        OutboxTable own = new OutboxTable(database, settings(TABLE));
+        OutboxTable other =
+                new OutboxTable(database, new OutboxSettings("other", TABLE, any -> true, LIMIT, any -> false));
+        for (OutboxTable table : List.of(own, own, other)) {
+            table.addAndCommit(event("text"), Instant.EPOCH).block(LIMIT);
+        }
+
+        OutboxPoll.Sample sample = own.newest().block(LIMIT);
+
+        assertThat(sample.isComplete()).isTrue();
+        assertThat(sample.groups())
+                .containsExactlyInAnyOrder(
+                        new OutboxPoll.Rows("pubsub", true, 2, 2), new OutboxPoll.Rows("pubsub", false, 1, 3));
     }
 
     @Test

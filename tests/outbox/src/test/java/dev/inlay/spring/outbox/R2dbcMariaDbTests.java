@@ -94,6 +94,8 @@ class R2dbcMariaDbTests {
             statement.execute("INSERT INTO inlay_inbox VALUES ('shop', 'open', 2)");
             statement.execute("UPDATE inlay_outbox SET error = 'locked' WHERE id = " + SIMILAR.size());
 
+            assertThat(outbox.newest().block(LIMIT).groups())
+                    .containsExactly(new OutboxPoll.Rows("pubsub", true, SIMILAR.size(), SIMILAR.size()));
             assertThat(outbox.keysWithEvents("pubsub", SIMILAR).block(LIMIT)).hasSameElementsAs(SIMILAR);
             List<Long> ids = Objects.requireNonNull(outbox.next("pubsub", 0, Map.of((long) SIMILAR.size(), "😀"))
                             .block(LIMIT))

@@ -731,7 +731,7 @@ public record InlayProperties(
      * @param table Table for the events that are not sent yet.
      * @param createTables Whether to create missing tables of the outbox and the inbox. Defaults to true, but to false if the
      *     application uses Flyway or Liquibase, and for databases that are not the primary one.
-     * @param pollInterval Interval to look for events of other instances. An instance sends its own events at once.
+     * @param pollInterval Longest interval to look for events of other instances. It is shorter while such events keep coming.
      * @param jobs Whether jobs that are scheduled or deleted in a database transaction are changed through the outbox, after the
      *     commit. Otherwise they are changed at once. With inlay.defaults=2, defaults to true in databases that have the
      *     table of the outbox.
@@ -882,6 +882,7 @@ public record InlayProperties(
      *     compensates. Defaults to no wait, but to 5m with inlay.defaults=2.
      * @param compactHistory Whether the events of a step are stored in one row instead of one row each, which saves writes and space. Enable it
      *     when no instance of 89d4ba38 and no daprd will run these workflows any more, because they cannot read such a history.
+     *     Defaults to true with inlay.defaults=3, unless dapr-reminders is true.
      * @param exclusiveHandlers Whether a signal or update method that waits for an activity or a child keeps the next one waiting.
      *     Defaults to false, but to true with inlay.defaults=3.
      * @param strictRuns Whether a workflow stalls when its code waits with a lock of the JDK, or has a catch block for the exception of

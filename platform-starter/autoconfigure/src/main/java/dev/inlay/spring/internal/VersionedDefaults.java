@@ -26,6 +26,8 @@ public final class VersionedDefaults implements ConfigurationPropertiesBindHandl
     /** The default of a property in a version and all later ones. */
     record Change(int version, String property, String value) {}
 
+    private static final String COMPACT_HISTORY = "inlay.workflows.compact-history";
+
     /** In the order of the versions. A test compares the rows with those in docs/upgrading.md. */
     static final List<Change> CHANGES = List.of(
             new Change(2, "inlay.outbox.jobs", "true"),
@@ -45,6 +47,7 @@ public final class VersionedDefaults implements ConfigurationPropertiesBindHandl
             new Change(3, "inlay.jobs.history.arguments", "true"),
             new Change(3, "inlay.jobs.follow-own-key", "true"),
             new Change(3, "inlay.pubsub.keep-all-undeliverable", "true"),
+            new Change(3, COMPACT_HISTORY, "true"),
             new Change(3, "inlay.workflows.exclusive-handlers", "true"),
             new Change(3, "inlay.workflows.strict-runs", "true"));
 
@@ -93,6 +96,10 @@ public final class VersionedDefaults implements ConfigurationPropertiesBindHandl
                     && !binder.bind(change.property(), String.class).isBound()) {
                 defaults.put(change.property(), change.value());
             }
+        }
+        // Dapr's sidecar cannot read a compact history.
+        if (binder.bind("inlay.workflows.dapr-reminders", Boolean.class).orElse(false)) {
+            defaults.remove(COMPACT_HISTORY);
         }
         if (!defaults.isEmpty()) {
             environment.getPropertySources().addLast(new MapPropertySource(SOURCE_NAME, defaults));

@@ -99,6 +99,17 @@ class VersionedDefaultsTests {
                         .hasMessageContaining("daprd cannot read a compact history"));
     }
 
+    @Test
+    void version_3_compacts_histories_unless_daprd_may_take_over() {
+        for (boolean hasDaprd : List.of(false, true)) {
+            runner.withPropertyValues("inlay.defaults=3", "inlay.workflows.dapr-reminders=" + hasDaprd)
+                    .run(context -> assertThat(context.getBean(InlayProperties.class)
+                                    .workflows()
+                                    .compactHistory())
+                            .isEqualTo(!hasDaprd));
+        }
+    }
+
     private static InlayProperties bind(Map<String, String> properties) {
         return new Binder(new MapConfigurationPropertySource(properties)).bindOrCreate("inlay", InlayProperties.class);
     }

@@ -4,11 +4,10 @@ import com.fasterxml.jackson.annotation.JsonInclude;
 import dev.inlay.app.JobMessages;
 import dev.inlay.codec.JsonText;
 import dev.inlay.job.internal.store.ListedData;
+import dev.inlay.job.internal.store.TypeEntries;
 import dev.inlay.job.internal.trigger.TaskNames;
 import dev.inlay.scheduler.JobData;
 import java.nio.charset.StandardCharsets;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -31,10 +30,6 @@ public record TaskText(
 
     /** Larger arguments would use up the history. */
     private static final int MAX_KEPT_ARGUMENTS = 256;
-
-    /** The type may be cut off, and so be no JSON. */
-    private static final Pattern ENTRY = Pattern.compile(
-            "\"(" + Pattern.quote(LABEL) + "|" + Pattern.quote(KEY) + ")\":(\"(?:[^\"\\\\]++|\\\\.)*+\")");
 
     /** A key or a label as it is stored: one short line. */
     public static String stored(String text) {
@@ -67,16 +62,8 @@ public record TaskText(
     }
 
     private static TaskText of(String job, String dataType, @Nullable String arguments) {
-        String key = TaskNames.keyOf(job);
-        String label = null;
-        if (dataType.contains(LABEL) || dataType.contains(KEY)) {
-            for (Matcher entry = ENTRY.matcher(dataType); entry.find(); ) {
-                String value = JsonText.text(entry.group(2).getBytes(StandardCharsets.UTF_8));
-                label = entry.group(1).equals(LABEL) ? value : label;
-                key = entry.group(1).equals(KEY) ? value : key;
-            }
-        }
-        return new TaskText(key, label, arguments);
+        String key = TypeEntries.find(dataType, KEY);
+        return new TaskText(key == null ? TaskNames.keyOf(job) : key, TypeEntries.find(dataType, LABEL), arguments);
     }
 
     boolean hasKeyOrLabel() {

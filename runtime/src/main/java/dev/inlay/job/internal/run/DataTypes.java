@@ -1,6 +1,7 @@
 package dev.inlay.job.internal.run;
 
 import dev.inlay.job.internal.store.SchedulerDocuments;
+import dev.inlay.job.internal.store.TypeEntries;
 import dev.inlay.scheduler.JobData;
 import java.util.HashMap;
 import java.util.Map;
@@ -9,7 +10,7 @@ import org.jspecify.annotations.Nullable;
 /** Keeps the context of a job's creator, and the stamp of a task's call, in the type of its data. Every scheduler stores that, and no handler gets it as part of the data. */
 public final class DataTypes {
 
-    private static final String WITH_CONTEXT = "inlay.dev/context;";
+    private static final String WITH_CONTEXT = TypeEntries.PREFIX;
 
     /** The stamp is the first entry of the context, which a release without stamps skips. */
     private static final String STAMP = "call";
@@ -52,13 +53,9 @@ public final class DataTypes {
                         + type.substring(WITH_CONTEXT.length() + 1);
     }
 
-    /** Null if the type has no such entry. It is parsed only if it may have one. */
+    /** Null if the type has no such entry. */
     public static @Nullable String entryOf(String type, String name) {
-        return type.startsWith(WITH_CONTEXT)
-                        && type.contains(name)
-                        && entries(type).get(name) instanceof String value
-                ? value
-                : null;
+        return TypeEntries.find(type, name);
     }
 
     private static Map<?, ?> entries(String type) {

@@ -9,6 +9,7 @@ import dev.inlay.job.internal.control.ControlCall;
 import dev.inlay.job.internal.control.JobEntry;
 import dev.inlay.job.internal.control.JobInspection;
 import dev.inlay.job.internal.control.JobSearch;
+import dev.inlay.job.internal.control.KeyBacklogs;
 import dev.inlay.job.internal.control.MethodSummary;
 import dev.inlay.job.internal.run.JobRegistry;
 import dev.inlay.scheduler.JobSchedulerException;
@@ -44,6 +45,11 @@ record DefaultJobInspection(JobRegistry registry, DeclaredJobs declared) impleme
                                 registry.jobNamesOf(method),
                                 registry.history().maxAge()))
                 .map(summary -> summary.withDeclared(declared::hasSchedule));
+    }
+
+    @Override
+    public Mono<KeyBacklogs> keyBacklogs(KeyBacklogs.Query query) {
+        return call(ControlCall.KEY_BACKLOGS, query);
     }
 
     @Override

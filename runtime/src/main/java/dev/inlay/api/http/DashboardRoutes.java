@@ -33,6 +33,7 @@ final class DashboardRoutes {
             "GetJob",
             "DeleteJob",
             "SummarizeJobs",
+            "ListConcurrencyKeys",
             "SearchJobs",
             "SearchTasks",
             "CountTasks",

@@ -47,6 +47,11 @@ final class JobControlEndpoints implements HttpBlock {
                         ALL + "/paused",
                         call -> list("paused", jobs().paused(), JsonGenerator::writeString)),
                 route("SummarizeJobs", "GET", ALL + "/summary", this::summarize),
+                route(
+                        "ListConcurrencyKeys",
+                        "GET",
+                        ALL + "/concurrency-keys",
+                        call -> KeyBacklogEndpoint.answer(inspection(), call)),
                 route("SearchJobs", "GET", ALL + "/search", this::search),
                 route("SearchTasks", "GET", ALL + "/tasks", call -> TaskSearchEndpoints.search(jobs(), call)),
                 route("CountTasks", "GET", ALL + "/tasks/count", call -> TaskSearchEndpoints.count(jobs(), call)),

@@ -62,9 +62,12 @@ final class StateEndpoints implements HttpBlock {
 
     /** An addition to Dapr's API. */
     private Mono<InvokeResponse> keys(Call call) {
-        return store(call)
-                .keys(orEmpty(call.query("prefix")), call.limit(DEFAULT_KEYS))
-                .map(StateResponses::keys);
+        String prefix = orEmpty(call.query("prefix"));
+        int limit = call.limit(DEFAULT_KEYS);
+        Mono<InvokeResponse> ofAll = store(call).keys(prefix, limit).map(StateResponses::keys);
+        return "true".equals(call.query("bounded"))
+                ? BoundedKeyList.answer(store(call), prefix, limit).switchIfEmpty(ofAll)
+                : ofAll;
     }
 
     private RawStateClient store(Call call) {

@@ -112,6 +112,16 @@ class FailedTriggerEndpointsTests {
     }
 
     @Test
+    void theBacklogsOfConcurrencyKeysNeedAMethod() {
+        assertThat(call(HttpMethod.GET, "jobs/-/concurrency-keys?method=send&key=ann"))
+                .isEqualTo("{\"keys\":[{\"key\":\"ann\",\"waiting\":0}],\"complete\":true}");
+        for (String query : List.of("", "method=%00")) {
+            assertThat(call(HttpMethod.GET, "jobs/-/concurrency-keys?" + query))
+                    .contains("ERR_BAD_REQUEST", "expected");
+        }
+    }
+
+    @Test
     void oneIsListedAndRetriedAndTheOthersAreDiscarded() {
         String id = newestId();
         assertThat(send(HttpMethod.GET, "?limit=1").replaceFirst("Bytes\":[1-9]\\d*", "Bytes\":N"))

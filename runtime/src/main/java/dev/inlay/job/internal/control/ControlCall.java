@@ -59,6 +59,8 @@ public record ControlCall<Q, A>(
             new ControlCall<>("CountTasks", TaskFilter.class, TaskCount.class, TaskCounter::count);
     public static final ControlCall<String, TaskCount> COUNT_FAILED = new ControlCall<>(
             "CountFailed", String.class, TaskCount.class, (store, none) -> TaskCounter.allFailed(store));
+    public static final ControlCall<KeyBacklogs.Query, KeyBacklogs> KEY_BACKLOGS =
+            new ControlCall<>("KeyBacklogs", KeyBacklogs.Query.class, KeyBacklogs.class, KeyBacklogs::read);
     public static final ControlCall<LabelIndex.Entry[], Boolean> INDEX_LABELS =
             new ControlCall<>("IndexLabels", LabelIndex.Entry[].class, Boolean.class, LabelIndex::add);
     public static final ControlCall<RetentionRules, Boolean> SET_RETENTION =
@@ -86,6 +88,7 @@ public record ControlCall<Q, A>(
             SEARCH_TASKS,
             COUNT_TASKS,
             COUNT_FAILED,
+            KEY_BACKLOGS,
             INDEX_LABELS,
             SET_RETENTION,
             READ_CONTRACT,

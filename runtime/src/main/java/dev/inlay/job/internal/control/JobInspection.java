@@ -14,6 +14,8 @@ public interface JobInspection {
     /** Empty if the application has no such method. */
     Mono<MethodSummary> summary(String method);
 
+    Mono<KeyBacklogs> keyBacklogs(KeyBacklogs.Query query);
+
     /** Leaves out the job in which Inlay keeps the declarations. */
     Mono<JobSearch.Page> search(JobSearch search);
 

@@ -14,6 +14,8 @@ import dev.inlay.job.TaskCall;
 import dev.inlay.job.TaskOptions;
 import dev.inlay.job.TaskReceipt;
 import dev.inlay.job.TaskReceipt.Outcome;
+import dev.inlay.job.internal.control.ControlCall;
+import dev.inlay.job.internal.control.KeyBacklogs;
 import dev.inlay.job.internal.delivery.TriggerClaim;
 import dev.inlay.job.internal.run.FailureMethod;
 import dev.inlay.job.internal.run.JobDefinition;
@@ -137,6 +139,28 @@ public abstract class TaskKeyContract extends TaskSearchContract {
         gate.tryEmitEmpty();
         until(() -> calls.size() == 13);
         assertThat(most).hasValue(2);
+    }
+
+    @Test
+    void theWaitingTasksOfEachConcurrencyKeyAreCounted() {
+        startShop(policy(1, 1), text -> gate.asMono());
+        tasks.pause("sync");
+        tasks.enqueueAll(
+                StringBuilder.class,
+                List.of("ann", "bob", "ann", "Café #1"),
+                StringBuilder::append,
+                NOW::withConcurrencyKey);
+
+        until(() -> backlogs("").keys().size() == 3);
+
+        assertThat(backlogs("").keys()).contains(new KeyBacklogs.Backlog("ann", 2), new KeyBacklogs.Backlog("bob", 1));
+        assertThat(backlogs("Café #1").keys()).containsExactly(new KeyBacklogs.Backlog("Café #1", 1));
+        assertThat(backlogs("an").keys()).containsExactly(new KeyBacklogs.Backlog("an", 0));
+    }
+
+    private KeyBacklogs backlogs(String key) {
+        return Objects.requireNonNull(registry.control(ControlCall.KEY_BACKLOGS, new KeyBacklogs.Query("sync", key))
+                .block(LIMIT));
     }
 
     @Test

@@ -53,6 +53,25 @@ groups:
         annotations:
           summary: "A job of {{ $labels.application }} has failed in the last 15 minutes."
 
+      - alert: InlayFailedTasksWaiting
+        # Unlike InlayTriggerGivenUp, it lasts until the tasks are retried or discarded, and a restart does not hide it.
+        expr: max by (application, method) (inlay_jobs_failed) > 0
+        for: 15m
+        labels: {severity: warning}
+        annotations:
+          summary: "{{ $value }} failed tasks or jobs of {{ $labels.method }} wait for a retry by hand in {{ $labels.application }}."
+
+      - alert: InlayFailedTasksPileUp
+        # The second part finds a growth by 100 in an hour, long before the first part does.
+        expr: |
+          max by (application, method) (inlay_jobs_failed) >= 1000
+            or max by (application, method) (inlay_jobs_failed)
+              >= max by (application, method) (inlay_jobs_failed offset 1h) + 100
+        for: 5m
+        labels: {severity: critical}
+        annotations:
+          summary: "The failed tasks or jobs of {{ $labels.method }} have grown to {{ $value }} in {{ $labels.application }}."
+
       - alert: InlayJobsLate
         # A busy method always has a backlog, which is fine while its jobs start within a minute.
         expr: |

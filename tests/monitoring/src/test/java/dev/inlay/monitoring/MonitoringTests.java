@@ -7,9 +7,11 @@ import static org.awaitility.Awaitility.await;
 import dev.inlay.InlayRuntime;
 import dev.inlay.cluster.ClusterStatus;
 import dev.inlay.cluster.internal.ClusterMeters;
+import dev.inlay.spring.internal.dashboard.DashboardApi;
 import dev.inlay.telemetry.Telemetry;
 import dev.inlay.telemetry.internal.FailureListener;
 import dev.inlay.testkit.process.FreePorts;
+import dev.inlay.time.TimeSource;
 import io.micrometer.core.instrument.Counter;
 import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.Meter;
@@ -141,6 +143,25 @@ class MonitoringTests {
 
         assertThatExceptionOfType(AssertionError.class)
                 .isThrownBy(() -> new Query(expression, texts).assertFits(scrape));
+    }
+
+    @Test
+    void theAlertsForFailedTasksHaveAGaugeThatCountsATaskUntilItIsDiscarded() throws Exception {
+        String gauge = "inlay_jobs_failed{application=\"shop\",method=\"pay\"} ";
+        assertThat(Query.in(ROOT.resolve("monitoring/starter-rules.yaml")))
+                .filteredOn(query -> query.expression().contains("(inlay_jobs_failed)"))
+                .hasSize(2);
+        await().atMost(LIMIT)
+                .untilAsserted(() ->
+                        assertThat(metricsFor("starter-rules.yaml").text()).contains(gauge + "1.0"));
+
+        new DashboardApi(shop.getBean(InlayRuntime.class), null, false, TimeSource.system())
+                .send("DELETE", "/v1.0-alpha1/failed-triggers", new byte[0])
+                .block(LIMIT);
+
+        await().atMost(LIMIT)
+                .untilAsserted(() ->
+                        assertThat(metricsFor("starter-rules.yaml").text()).contains(gauge + "0.0"));
     }
 
     @Test

@@ -8,6 +8,7 @@ import dev.inlay.actor.ActorClient;
 import dev.inlay.actor.ActorContext;
 import dev.inlay.actor.Reminder;
 import dev.inlay.invoke.InvokeClient;
+import dev.inlay.job.Durable;
 import dev.inlay.job.Job;
 import dev.inlay.job.JobClient;
 import dev.inlay.job.JobOptions;
@@ -26,6 +27,7 @@ import java.time.Duration;
 import java.util.List;
 import org.springframework.boot.autoconfigure.SpringBootApplication;
 import org.springframework.http.ResponseEntity;
+import org.springframework.stereotype.Component;
 import org.springframework.transaction.support.TransactionTemplate;
 import org.springframework.web.bind.annotation.GetMapping;
 import org.springframework.web.bind.annotation.RestController;
@@ -70,6 +72,7 @@ class Shop {
         for (String input : List.of("good", FAILING)) {
             transaction.executeWithoutResult(status -> events.blocking().publish("pubsub", "orders", input));
             jobs.blocking().schedule("report-" + input, JobOptions.after(Duration.ZERO), input);
+            jobs.blocking().enqueue(Payouts.class, payouts -> payouts.pay(input));
             actors.proxy(Cart.class, input).add("good");
         }
         assertThatException().isThrownBy(() -> actors.proxy(Cart.class, "good").add(FAILING));
@@ -99,6 +102,15 @@ class Shop {
     @Job("report-*")
     void report(String input) {
         handle(input);
+    }
+
+    @Component
+    static class Payouts {
+
+        @Durable(value = "pay", attempts = 1)
+        public void pay(String input) {
+            handle(input);
+        }
     }
 
     @GetMapping("/failing")

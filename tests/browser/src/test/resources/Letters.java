@@ -7,6 +7,9 @@ import dev.inlay.job.JobClient;
 import dev.inlay.job.JobContext;
 import dev.inlay.job.JobOptions;
 import dev.inlay.job.TaskOptions;
+import dev.inlay.pubsub.DropEventException;
+import dev.inlay.pubsub.PublishClient;
+import dev.inlay.pubsub.Topic;
 import dev.inlay.workflow.Run;
 import dev.inlay.workflow.Workflow;
 import dev.inlay.workflow.WorkflowClient;
@@ -28,9 +31,11 @@ class Letters implements ApplicationRunner {
 
     private final BlockingJobClient jobs;
     private final WorkflowClient workflows;
+    private final PublishClient events;
     private final Set<String> tried = ConcurrentHashMap.newKeySet();
 
-    Letters(JobClient jobs, WorkflowClient workflows) {
+    Letters(JobClient jobs, WorkflowClient workflows, PublishClient events) {
+        this.events = events;
         this.jobs = jobs.blocking();
         this.workflows = workflows;
     }
@@ -39,6 +44,7 @@ class Letters implements ApplicationRunner {
     public void run(ApplicationArguments arguments) {
         jobs.enqueueAll(Letters.class, List.of("1@example.com", "2@example.com", "3@example.com"), Letters::send);
         jobs.enqueue(Letters.class, Letters::archive);
+        events.blocking().publish("pubsub", "returns", "P-17");
         jobs.enqueue(Letters.class, letters -> letters.send("<b>later</b>"), TaskOptions.after(Duration.ofDays(400)));
         for (int order = 4710; order <= 4712; order++) {
             int number = order;
@@ -49,6 +55,12 @@ class Letters implements ApplicationRunner {
                 Letters.class,
                 letters -> letters.pay("DE02 1203"),
                 TaskOptions.now().withKey("payout-17"));
+        jobs.pause("Letters.export");
+        jobs.enqueueAll(
+                Letters.class,
+                List.of("ann", "ann", "ann", "bob", "bob", "Café Müller", "Café Müller"),
+                Letters::export,
+                TaskOptions.now()::withConcurrencyKey);
         jobs.schedule("remind-later", JobOptions.after(Duration.ofDays(2)));
         for (String id : List.of("1", "2", "3")) {
             jobs.schedule("remind-東京 +" + id, JobOptions.after(Duration.ofDays(1)));
@@ -82,6 +94,9 @@ class Letters implements ApplicationRunner {
         new CountDownLatch(1).await();
     }
 
+    @Durable(concurrencyPerKey = 1)
+    public void export(String customer) {}
+
     @Job(value = "nightly", cron = "0 0 3 * * *", attempts = 1)
     public void print() {
         JobContext.current().log("Printing the report");
@@ -90,6 +105,11 @@ class Letters implements ApplicationRunner {
 
     @Job(every = "2s")
     public void collect() {}
+
+    @Topic(name = "returns", deadLetterTopic = "returns.rejected")
+    public void returned(String parcel) {
+        throw new DropEventException("the parcel " + parcel + " is unknown");
+    }
 
     @Job("remind-*")
     public void remind() {}

@@ -198,7 +198,9 @@ class LargeTablesTests {
         "/jobs?view=all&text=order-4711, No job or task",
         "/jobs?view=running, No running job was found.",
         "/jobs?view=failed, No failed job",
+        "/jobs?view=retrying, covers only the 10,000",
         "/job?name=send, paused",
+        "/job?name=send&concurrencyKey=ann, Backlog by concurrency key",
         "/job?name=remind-0400000, scheduled",
         "/job?name=none, The history has none",
         "/workflows?name=Order, order-1000000",
@@ -222,8 +224,8 @@ class LargeTablesTests {
     @Test
     void theOverviewFindsTheProblemsWithoutAScan() {
         await().atMost(LIMIT).untilAsserted(() -> assertThat(get("/overview"))
-                .contains("at least 100 failed workflows")
-                .doesNotContain("Not everything could be checked"));
+                .contains("at least 100 failed workflows", "sought only among the 10,000 that are due first")
+                .containsOnlyOnce("<p class=\"reason\""));
     }
 
     @Test

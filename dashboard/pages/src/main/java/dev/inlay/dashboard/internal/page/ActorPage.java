@@ -34,6 +34,7 @@ final class ActorPage {
      *
      * @param isListed whether the store was asked for the keys of {@code ids} and {@code state}
      * @param ids actors of this type that have state
+     * @param isCut whether there may be more of them
      * @param id the selected actor; empty for none
      * @param problems the parts of the page that cannot be read
      */
@@ -43,6 +44,7 @@ final class ActorPage {
             List<RuntimeMetadata.ActorType> types,
             boolean isListed,
             Collection<String> ids,
+            boolean isCut,
             String id,
             List<Value> state,
             List<Reminder> reminders,
@@ -99,6 +101,7 @@ final class ActorPage {
                         found.getT1().stream()
                                 .map(key -> key.substring(0, Math.max(0, key.lastIndexOf(SEPARATOR))))
                                 .collect(Collectors.toCollection(TreeSet::new)),
+                        found.getT1().size() >= MAX_KEYS,
                         id,
                         found.getT2(),
                         found.getT3(),

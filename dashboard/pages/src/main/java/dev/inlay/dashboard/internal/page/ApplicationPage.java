@@ -4,7 +4,6 @@ import com.fasterxml.jackson.databind.JsonNode;
 import dev.inlay.dashboard.internal.instance.AppControl;
 import dev.inlay.dashboard.internal.instance.Fleet;
 import dev.inlay.dashboard.internal.instance.InstanceState;
-import dev.inlay.dashboard.internal.instance.RuntimeApiException;
 import dev.inlay.dashboard.internal.instance.RuntimeMetadata;
 import dev.inlay.dashboard.internal.traffic.Edge;
 import dev.inlay.dashboard.internal.traffic.PolicyActivity;
@@ -86,7 +85,7 @@ final class ApplicationPage {
         }
         FailedReads failed = new FailedReads(Links.to("/applications/" + Links.encode(id)));
         return Mono.zip(
-                        ComponentUses.find(runtimes, viewer, instances),
+                        ComponentUses.find(runtimes, viewer, instances, failed),
                         failed.attempt("The jobs", readJobs(parameters, instances))
                                 .defaultIfEmpty(List.of()),
                         failed.attempt(
@@ -119,8 +118,9 @@ final class ApplicationPage {
         if (parameters.asksForJson()) {
             return all;
         }
-        return ask(viewer, instances, "/v1.0-alpha1/jobs/-/search?kind=named&limit=" + MAX_JOBS, this::jobs)
-                .onErrorResume(RuntimeApiException.class, refusal -> all);
+        return FailedReads.ifOffered(
+                        ask(viewer, instances, "/v1.0-alpha1/jobs/-/search?kind=named&limit=" + MAX_JOBS, this::jobs))
+                .switchIfEmpty(all);
     }
 
     private static Optional<InstanceState> healthiest(List<InstanceState> instances) {

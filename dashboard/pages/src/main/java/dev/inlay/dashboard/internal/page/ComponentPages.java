@@ -14,6 +14,7 @@ import java.util.Objects;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import reactor.core.publisher.Mono;
 
@@ -81,7 +82,7 @@ final class ComponentPages {
     /** @param source the file */
     record Manifest(String source, String text) {}
 
-    private record Found(ComponentUses uses, List<Edge> calls) {
+    private record Found(ComponentUses uses, List<Edge> calls, List<Problem> unread) {
 
         /** The uses of each component, those with problems first. */
         List<List<ComponentUse>> groups() {
@@ -109,9 +110,11 @@ final class ComponentPages {
                             group -> group.get(0).isComponent(),
                             Collectors.mapping(group -> summary(group, found.calls()), Collectors.toList())));
             return new Model(
-                    found.uses().all().stream()
-                            .filter(use -> !use.problem().isEmpty())
-                            .map(ComponentPages::problem)
+                    Stream.concat(
+                                    found.uses().all().stream()
+                                            .filter(use -> !use.problem().isEmpty())
+                                            .map(ComponentPages::problem),
+                                    found.unread().stream())
                             .distinct()
                             .toList(),
                     summaries.getOrDefault(true, List.of()),
@@ -134,7 +137,9 @@ final class ComponentPages {
 
     private Mono<Found> find(Viewer viewer) {
         List<InstanceState> states = fleet.states(viewer::sees);
-        return ComponentUses.find(runtimes, viewer, states).map(uses -> new Found(uses, Traffic.merged(states)));
+        FailedReads failed = new FailedReads("/components");
+        return ComponentUses.find(runtimes, viewer, states, failed)
+                .map(uses -> new Found(uses, Traffic.merged(states), failed.problems()));
     }
 
     static Problem problem(ComponentUse use) {

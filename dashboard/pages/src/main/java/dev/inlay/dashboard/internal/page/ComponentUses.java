@@ -22,7 +22,8 @@ record ComponentUses(List<ComponentUse> all, List<String> unreadable) {
     private static final int CONCURRENT_REQUESTS = 16;
 
     /** Finds those that a viewer may see. */
-    static Mono<ComponentUses> find(RuntimeReader runtimes, Viewer viewer, List<InstanceState> states) {
+    static Mono<ComponentUses> find(
+            RuntimeReader runtimes, Viewer viewer, List<InstanceState> states, FailedReads failed) {
         return viewer.manifests(states.stream().map(InstanceState::instance).toList())
                 .flatMap(manifests -> {
                     Map<Instance, List<Resource>> byInstance = new HashMap<>();
@@ -33,7 +34,8 @@ record ComponentUses(List<ComponentUse> all, List<String> unreadable) {
                                             runtimes,
                                             viewer,
                                             state,
-                                            byInstance.getOrDefault(state.instance(), List.of())),
+                                            byInstance.getOrDefault(state.instance(), List.of()),
+                                            failed),
                                     CONCURRENT_REQUESTS)
                             .flatMapIterable(uses -> uses)
                             .distinct()
@@ -43,12 +45,14 @@ record ComponentUses(List<ComponentUse> all, List<String> unreadable) {
     }
 
     private static Mono<List<ComponentUse>> find(
-            RuntimeReader runtimes, Viewer viewer, InstanceState state, List<Resource> manifests) {
+            RuntimeReader runtimes, Viewer viewer, InstanceState state, List<Resource> manifests, FailedReads failed) {
         Mono<Map<String, String>> problems = ComponentUse.isSomethingMissing(state, manifests)
-                ? runtimes.get(viewer, state.instance(), "/v1.0-alpha1/components")
+                ? failed.attempt(
+                                "The state of the components of "
+                                        + state.instance().appId(),
+                                runtimes.get(viewer, state.instance(), "/v1.0-alpha1/components"))
                         .map(ComponentUses::problems)
-                        // daprd does not tell.
-                        .onErrorReturn(Map.of())
+                        .defaultIfEmpty(Map.of())
                 : Mono.just(Map.of());
         return problems.map(found -> ComponentUse.of(state, manifests, found));
     }

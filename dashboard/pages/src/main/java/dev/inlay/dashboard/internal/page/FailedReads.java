@@ -10,7 +10,8 @@ import reactor.core.publisher.Mono;
 /** The parts of one page that could not be read, and must not look as if they were empty. Thread-safe. */
 final class FailedReads {
 
-    private static final int FIRST_SERVER_ERROR = 500;
+    /** Without an error code, they come from the router or from the API rules. */
+    private static final Set<Integer> MISSING_ROUTES = Set.of(403, 404, 405);
 
     /** Dapr's sidecar takes an unknown route for a service invocation. */
     private static final Set<String> MISSING_FEATURES = Set.of("ERR_DIRECT_INVOKE", "ERR_STATE_STORE_NOT_SUPPORTED");
@@ -29,11 +30,8 @@ final class FailedReads {
      * @param part in words, as {@code The reminders}
      */
     <T> Mono<T> attempt(String part, Mono<T> read) {
-        return read.doOnError(error -> {
-                    if (!isNotOffered(error)) {
-                        problems.add(new Problem(part + " cannot be read", ErrorMessages.of(error), link));
-                    }
-                })
+        return ifOffered(read)
+                .doOnError(error -> problems.add(new Problem(part + " cannot be read", ErrorMessages.of(error), link)))
                 .onErrorComplete();
     }
 
@@ -41,12 +39,24 @@ final class FailedReads {
         return problems.stream().distinct().toList();
     }
 
-    /** Whether the runtime lacks the feature, or does not offer it to the dashboard. */
+    /** Empty if the feature is {@linkplain #isNotOffered not offered}. Any other error remains. */
+    static <T> Mono<T> ifOffered(Mono<T> read) {
+        return read.onErrorComplete(FailedReads::isNotOffered);
+    }
+
+    /** Whether the runtime or its scheduler lacks the feature, or does not offer it to the dashboard. Only then may a page fall back silently. */
     private static boolean isNotOffered(Throwable error) {
-        return error instanceof RuntimeApiException refusal
-                && (refusal.status() < FIRST_SERVER_ERROR
-                        || MISSING_FEATURES.contains(refusal.code())
-                        || lacksScheduler(refusal));
+        return error instanceof ApplicationApi.MissingRouteException
+                || (error instanceof RuntimeApiException refusal
+                        && ((refusal.code().isEmpty() && MISSING_ROUTES.contains(refusal.status()))
+                                || MISSING_FEATURES.contains(refusal.code())
+                                || lacksScheduler(refusal)
+                                || hasOlderScheduler(refusal)));
+    }
+
+    /** Released runtimes tell this only in the message. */
+    private static boolean hasOlderScheduler(Throwable error) {
+        return String.valueOf(error.getMessage()).contains("(cure: Inlay's scheduler, of this release or a later one)");
     }
 
     /** Dapr's API has no code for an application without a scheduler. */

@@ -50,7 +50,8 @@ record FailedTriggers(long count, boolean isComplete, Map<String, Long> methods,
 
     /** The route for failed triggers counts all of them, so a search replaces it if there are too many to count. */
     static Mono<FailedTriggers> read(TaskApi api, int limit) {
-        return api.countIfPossible("failed")
+        return api.count("failed")
+                .defaultIfEmpty(TaskApi.Count.NONE)
                 .flatMap(count -> count.isComplete()
                         ? api.runtime()
                                 .apply(PATH + "?limit=" + limit)
@@ -62,8 +63,13 @@ record FailedTriggers(long count, boolean isComplete, Map<String, Long> methods,
                                         false,
                                         count.methods(),
                                         found.tasks().stream()
-                                                .map(Task::toTrigger)
+                                                .map(ListedTask::toTrigger)
                                                 .toList())));
+    }
+
+    /** How many are older than {@link #latest}. */
+    long unlisted() {
+        return Math.max(0, count - latest.size());
     }
 
     Optional<Trigger> find(String id) {

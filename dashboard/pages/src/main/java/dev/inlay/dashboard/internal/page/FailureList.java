@@ -19,7 +19,7 @@ record FailureList(JobApi jobs, Parameters parameters) {
         return jobs.failed(JobApi.MAX_LISTED).flatMap(newest -> {
             List<FailedTriggers.Trigger> matches = matching(newest, parameters);
             List<Cause> causes = causesOf(matches);
-            long unlisted = newest.count() - newest.latest().size();
+            long unlisted = newest.unlisted();
             if (!canSearch || parameters.isSet("cause")) {
                 ListPart<FailedTriggers.Trigger> part = ListPart.of(matches, parameters);
                 return Mono.just(new JobList(part.items(), part.next(), causes, unlisted, Map.of(), List.of(), true));
@@ -33,7 +33,7 @@ record FailureList(JobApi jobs, Parameters parameters) {
                             found.next(),
                             causes,
                             unlisted,
-                            found.byId(Task::failedId),
+                            found.byId(ListedTask::failedId),
                             List.of(),
                             found.isComplete()));
         });

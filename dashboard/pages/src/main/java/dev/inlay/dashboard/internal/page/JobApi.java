@@ -73,6 +73,12 @@ record JobApi(ApplicationApi api, Viewer viewer, String app) {
     @JsonIgnoreProperties(ignoreUnknown = true)
     record Line(Instant time, String level, String message) {}
 
+    /** @param isComplete false if tasks wait for further concurrency keys */
+    record KeyBacklogs(List<KeyBacklog> backlogs, boolean isComplete) {}
+
+    @JsonIgnoreProperties(ignoreUnknown = true)
+    record KeyBacklog(String key, long waiting) {}
+
     static JobApi of(ApplicationApi api, Parameters parameters) {
         return new JobApi(api, parameters.viewer(), api.selectedApp(parameters));
     }
@@ -85,6 +91,14 @@ record JobApi(ApplicationApi api, Viewer viewer, String app) {
     Mono<List<Method>> methods(String name) {
         return get(Links.to(JOBS + "-/summary", "method", name))
                 .map(answer -> api.listOf(answer.path("methods"), Method.class));
+    }
+
+    /** @param key empty for the first concurrency keys that have due tasks */
+    Mono<KeyBacklogs> keyBacklogs(String method, String key) {
+        return get(Links.to(JOBS + "-/concurrency-keys", "method", method, "key", key))
+                .map(answer -> new KeyBacklogs(
+                        api.listOf(answer.path("keys"), KeyBacklog.class),
+                        answer.path("complete").asBoolean(true)));
     }
 
     /** @param kind {@code named}, {@code recurring}, or empty for all jobs and tasks */
@@ -113,8 +127,8 @@ record JobApi(ApplicationApi api, Viewer viewer, String app) {
     }
 
     /** Those that a search has found with a task, or else those of the stored job. The text is empty if there are none. */
-    Mono<String> arguments(String name, Optional<Task> task) {
-        return Mono.justOrEmpty(task.map(Task::arguments).filter(found -> !found.isEmpty()))
+    Mono<String> arguments(String name, Optional<ListedTask> task) {
+        return Mono.justOrEmpty(task.map(ListedTask::arguments).filter(found -> !found.isEmpty()))
                 .switchIfEmpty(Mono.defer(() -> find(name)).flatMap(job -> arguments(name)))
                 .defaultIfEmpty("");
     }

@@ -1,12 +1,15 @@
 package dev.inlay.dashboard.internal.page;
 
+import dev.inlay.dashboard.internal.page.WorkChecks.Result;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Comparator;
+import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import reactor.core.publisher.Flux;
+import reactor.core.publisher.Mono;
 
 /** Those of the {@link WorkChecks} that concern jobs and tasks. */
 record JobChecks(JobApi jobs, Texts texts, Instant now) {
@@ -17,7 +20,21 @@ record JobChecks(JobApi jobs, Texts texts, Instant now) {
     private static final int MAX_RECENT = 100;
     private static final int MAX_METHODS = 3;
 
-    Flux<Problem> failedTriggers() {
+    /** The checks, each of which can fail without the others. */
+    List<Flux<Result>> all() {
+        Mono<TaskApi.Count> retrying = jobs.tasks()
+                .count("retrying")
+                .defaultIfEmpty(TaskApi.Count.NONE)
+                .cache();
+        // The check of the retries reports that error.
+        Mono<TaskApi.Count> known = retrying.onErrorReturn(TaskApi.Count.NONE);
+        return List.of(
+                failedTriggers().map(Result::of),
+                retrying.map(this::ofRetries).flux(),
+                known.flatMapMany(this::methods).map(Result::of));
+    }
+
+    private Flux<Problem> failedTriggers() {
         return jobs.failed(MAX_RECENT)
                 .filter(failed -> !failed.latest().isEmpty())
                 .map(this::ofFailures)
@@ -45,18 +62,23 @@ record JobChecks(JobApi jobs, Texts texts, Instant now) {
                 Links.to(JobListPage.PATH, "app", jobs.app(), "view", "failed"));
     }
 
-    /** The methods that are late, and those whose jobs wait for another attempt. */
-    Flux<Problem> methods() {
+    /** The methods that are late, and those whose failing job the count has missed. */
+    private Flux<Problem> methods(TaskApi.Count retrying) {
         return jobs.methods("")
-                .zipWith(jobs.tasks().countIfPossible("retrying"))
-                .flatMapMany(found -> {
-                    TaskApi.Count retrying = found.getT2();
-                    return Flux.fromIterable(retrying.methods().keySet())
-                            .map(method -> ofRetries(method, retrying))
-                            .concatWith(Flux.fromIterable(found.getT1())
-                                    .mapNotNull(method ->
-                                            ofMethod(method, retrying.methods().containsKey(method.name()))));
-                });
+                .flatMapIterable(all -> all)
+                .mapNotNull(method -> ofMethod(method, retrying.methods().containsKey(method.name())));
+    }
+
+    private Result ofRetries(TaskApi.Count retrying) {
+        return new Result(
+                retrying.methods().keySet().stream()
+                        .map(method -> ofRetries(method, retrying))
+                        .toList(),
+                retrying.isComplete()
+                        ? List.of()
+                        : List.of(jobs.app() + " has more than 10,000 scheduled jobs. Jobs that wait for a retry"
+                                + " were sought only among the 10,000 that are due first."),
+                List.of());
     }
 
     private Problem ofRetries(String method, TaskApi.Count retrying) {

@@ -13,9 +13,13 @@ import reactor.core.publisher.Mono;
 /** Changes the jobs, methods, runs or failed triggers that a form has in its fields {@code item…}, all failed triggers, or those of one cause. */
 record JobForm(ApplicationApi api) {
 
+    /** The pages of release 29c4e4d7 submit their failed triggers here. */
+    static final String FORMER_PATH = "/failed-triggers";
+
     private static final Logger LOG = LoggerFactory.getLogger(JobForm.class);
     private static final List<String> ACTIONS =
             List.of("run", "pause", "resume", "cancel", "delete", "retry", "discard");
+    private static final List<String> OF_FAILURES = List.of("retry", "discard");
 
     Mono<Object> submit(Parameters form) {
         JobApi jobs = new JobApi(api, form.viewer(), form.raw("app"));
@@ -26,11 +30,10 @@ record JobForm(ApplicationApi api) {
         if (!ACTIONS.contains(action)) {
             return Mono.just(message(0, "The form has no action (expected: one of " + ACTIONS + ").", back));
         }
-        boolean isOfFailures = action.equals("retry") || action.equals("discard");
+        boolean isOfFailures = OF_FAILURES.contains(action);
         if (isOfFailures && form.text("all").equals("true")) {
-            return send(jobs, action, "all failed triggers", FailedTriggers.PATH)
-                    .<Object>map(answer ->
-                            confirmed(back, action, answer.path("triggers").asLong()))
+            return changeAllFailures(jobs, action)
+                    .<Object>map(changed -> confirmed(back, action, changed))
                     .onErrorResume(error ->
                             Mono.just(new Message("Failures may remain", String.valueOf(error.getMessage()), back)));
         }
@@ -44,16 +47,39 @@ record JobForm(ApplicationApi api) {
                         .flatMap(subject -> change(jobs, action, item, subject)))
                 .doOnNext(isChanged -> changed.addAndGet(isChanged ? 1 : 0))
                 .count()
-                .map(selected -> selected > 0 && selected == changed.get()
-                        ? confirmed(back, action, selected)
-                        : message(
-                                changed.get(),
-                                selected == 0
-                                        ? "Nothing is selected."
-                                        : (selected - changed.get()) + " of " + selected
-                                                + " have ended or were removed in the meantime.",
-                                back))
+                .zipWith(
+                        form.isSet("cause")
+                                ? failed.map(all -> all.unlisted() > 0).defaultIfEmpty(false)
+                                : Mono.just(false),
+                        (selected, isLimited) -> selected > 0 && selected == changed.get()
+                                ? confirmed(back, action, selected) + (isLimited ? "&limited=true" : "")
+                                : message(
+                                        changed.get(),
+                                        selected == 0
+                                                ? "Nothing is selected."
+                                                : (selected - changed.get()) + " of " + selected
+                                                        + " have ended or were removed in the meantime.",
+                                        back))
                 .onErrorResume(error -> Mono.just(message(changed.get(), String.valueOf(error.getMessage()), back)));
+    }
+
+    /** The form at {@link #FORMER_PATH}, which has the id of one failed trigger, or none for all. */
+    Mono<Object> submitFormer(Parameters form) {
+        JobApi jobs = new JobApi(api, form.viewer(), form.raw("app"));
+        String action = form.text("action");
+        Mono<?> change = OF_FAILURES.contains(action)
+                ? Mono.defer(() -> form.isSet("id")
+                        ? change(jobs, action, form.text("id"), "a failed trigger")
+                        : changeAllFailures(jobs, action))
+                : Mono.error(new IllegalArgumentException("The form has no action (expected: retry or discard)."));
+        return change.<Object>thenReturn("/applications/" + Links.encode(jobs.app()))
+                .onErrorResume(error ->
+                        Mono.just(new Message("The failed triggers remain", String.valueOf(error.getMessage()))));
+    }
+
+    private Mono<Long> changeAllFailures(JobApi jobs, String action) {
+        return send(jobs, action, "all failed triggers", FailedTriggers.PATH)
+                .map(answer -> answer.path("triggers").asLong());
     }
 
     private static String confirmed(String back, String action, long changed) {
@@ -61,7 +87,7 @@ record JobForm(ApplicationApi api) {
     }
 
     private static Flux<String> items(Mono<FailedTriggers> failed, Parameters form) {
-        if (form.isSet("cause") && List.of("retry", "discard").contains(form.text("action"))) {
+        if (form.isSet("cause") && OF_FAILURES.contains(form.text("action"))) {
             return failed.flatMapIterable(all -> FailureList.matching(all, form))
                     // Not those that have failed since the page was shown.
                     .filter(trigger -> !trigger.failed().isAfter(Instant.parse(form.text("until"))))
@@ -74,11 +100,11 @@ record JobForm(ApplicationApi api) {
                 .distinct();
     }
 
-    /** For the log, which would otherwise have only the id of a failed trigger. */
+    /** For the log, which would otherwise have only the id of a failed trigger. The change does not depend on it. */
     private static Mono<String> subject(JobApi jobs, Mono<FailedTriggers> failed, String item) {
         return failed.flatMap(newest -> Mono.justOrEmpty(newest.find(item))
                         .switchIfEmpty(
-                                Mono.defer(() -> jobs.tasks().failure(item)).map(Task::toTrigger)))
+                                Mono.defer(() -> jobs.tasks().failure(item)).map(ListedTask::toTrigger)))
                 .map(trigger -> trigger.actor().isEmpty()
                         ? "the job '" + trigger.name() + "'"
                         : "the reminder '" + trigger.name() + "' of " + trigger.actor())

@@ -17,7 +17,7 @@ record JobList(
         String next,
         List<FailureList.Cause> causes,
         long unlisted,
-        Map<String, Task> tasks,
+        Map<String, ListedTask> tasks,
         List<String> paused,
         boolean isComplete) {
 
@@ -25,7 +25,7 @@ record JobList(
         this(items, next, List.of(), 0, Map.of(), List.of(), true);
     }
 
-    JobList(ListPart<?> part, Map<String, Task> tasks) {
+    JobList(ListPart<?> part, Map<String, ListedTask> tasks) {
         this(part.items(), part.next(), List.of(), 0, tasks, List.of(), true);
     }
 }

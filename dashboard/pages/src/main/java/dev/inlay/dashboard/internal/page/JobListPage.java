@@ -26,7 +26,9 @@ record JobListPage(ApplicationApi api) {
     /**
      * @param counts by state; only that of the running jobs during a search
      * @param problem why the list cannot be read; empty if it can
+     * @param problems the other parts of the page that cannot be read
      * @param retried the failed triggers that the viewer has just retried
+     * @param wasLimited whether the viewer's change of a cause has left out older failures
      */
     record Model(
             List<String> apps,
@@ -39,17 +41,21 @@ record JobListPage(ApplicationApi api) {
             boolean isFirstPage,
             JobList list,
             String problem,
-            long retried) {}
+            List<Problem> problems,
+            long retried,
+            boolean wasLimited) {}
 
     Mono<Model> model(Parameters parameters) {
         JobApi jobs = JobApi.of(api, parameters);
         String view = parameters.isSet("view") ? parameters.text("view") : VIEWS.get(0);
-        return counts(jobs.tasks(), parameters.isSet("text") ? List.of("running") : TaskApi.STATES)
+        FailedReads failed = new FailedReads(PATH);
+        return counts(jobs.tasks(), parameters.isSet("text") ? List.of("running") : TaskApi.STATES, failed)
                 .flatMap(counts -> {
+                    boolean canSearch = !counts.isEmpty() || !failed.problems().isEmpty();
                     BiFunction<JobList, String, Model> model = (content, problem) -> new Model(
                             api.apps(parameters.viewer()),
                             jobs.app(),
-                            counts.isEmpty() ? OLDER_VIEWS : VIEWS,
+                            canSearch ? VIEWS : OLDER_VIEWS,
                             view,
                             counts,
                             parameters.text("text"),
@@ -57,8 +63,10 @@ record JobListPage(ApplicationApi api) {
                             !parameters.isSet("page"),
                             content,
                             problem,
-                            parameters.number("retried"));
-                    return content(jobs, view, parameters, !counts.isEmpty())
+                            problem.isEmpty() ? failed.problems() : List.of(),
+                            parameters.number("retried"),
+                            parameters.isSet("limited"));
+                    return content(jobs, view, parameters, canSearch, failed)
                             .map(content -> model.apply(content, ""))
                             .onErrorResume(
                                     error -> !(error instanceof Page.NotFoundException),
@@ -67,18 +75,17 @@ record JobListPage(ApplicationApi api) {
                 });
     }
 
-    /** Leaves out what cannot be counted. The list reports a fault of the runtime. */
-    private static Mono<Map<String, TaskApi.Count>> counts(TaskApi tasks, List<String> states) {
+    private static Mono<Map<String, TaskApi.Count>> counts(TaskApi tasks, List<String> states, FailedReads failed) {
         return Flux.fromIterable(states)
                 .flatMap(
-                        state -> tasks.count(state)
-                                .map(count -> Map.entry(state, count))
-                                .onErrorComplete(),
+                        state -> failed.attempt("The numbers of jobs", tasks.count(state))
+                                .map(count -> Map.entry(state, count)),
                         CONCURRENT_COUNTS)
                 .collectMap(Map.Entry::getKey, Map.Entry::getValue);
     }
 
-    private static Mono<JobList> content(JobApi jobs, String view, Parameters parameters, boolean canSearch) {
+    private static Mono<JobList> content(
+            JobApi jobs, String view, Parameters parameters, boolean canSearch, FailedReads failed) {
         return switch (view) {
             case "methods" ->
                 jobs.methods("")
@@ -92,7 +99,7 @@ record JobListPage(ApplicationApi api) {
                         .map(found -> new JobList(found.jobs(), found.next()));
             case "all" -> tasks(jobs, "", parameters);
             case "scheduled", "due", "retrying", "succeeded" -> tasks(jobs, view, parameters);
-            case "running" -> running(jobs, parameters);
+            case "running" -> running(jobs, parameters, failed);
             case "failed" -> new FailureList(jobs, parameters).read(canSearch);
             default ->
                 throw new Page.NotFoundException("There is no such view of jobs (expected: one of " + VIEWS + ").");
@@ -109,11 +116,12 @@ record JobListPage(ApplicationApi api) {
     }
 
     /** Only the runs have the progress, and only the search has labels and arguments. */
-    private static Mono<JobList> running(JobApi jobs, Parameters parameters) {
-        Mono<Map<String, Task>> byRun = jobs.tasks()
-                .search("running", parameters.text("text"), "", JobApi.MAX_LISTED)
-                .map(found -> found.byId(Task::runId))
-                .onErrorReturn(Map.of());
+    private static Mono<JobList> running(JobApi jobs, Parameters parameters, FailedReads failed) {
+        Mono<Map<String, ListedTask>> byRun = failed.attempt(
+                        "The labels and arguments",
+                        jobs.tasks().search("running", parameters.text("text"), "", JobApi.MAX_LISTED))
+                .map(found -> found.byId(ListedTask::runId))
+                .defaultIfEmpty(Map.of());
         return jobs.running().zipWith(byRun, (runs, tasks) -> {
             List<JobApi.Run> matches = runs.stream()
                     .filter(run -> tasks.containsKey(run.id()) || parameters.searchesIn(run.job()))

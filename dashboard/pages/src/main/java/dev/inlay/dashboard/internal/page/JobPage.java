@@ -18,20 +18,25 @@ record JobPage(ApplicationApi api, TimeSource time) {
      * @param method null unless a method has the name
      * @param job null unless a job with the name is stored
      * @param task null unless a search finds a task with the name, which may have ended
+     * @param concurrencyKeys null unless tasks of the method wait for their keys, or the viewer has asked for a key
      * @param retried the failed triggers that the viewer has just retried
+     * @param problems the parts of the page that cannot be read
      */
     record Model(
             String app,
             String name,
             JobApi.@Nullable Method method,
             JobApi.@Nullable Job job,
-            @Nullable Task task,
+            @Nullable ListedTask task,
             String arguments,
             boolean onlyFailed,
             @Nullable RunChart chart,
             ListPart<JobApi.Run> runs,
+            JobApi.@Nullable KeyBacklogs concurrencyKeys,
+            String concurrencyKey,
             boolean isLive,
-            long retried) {}
+            long retried,
+            List<Problem> problems) {}
 
     static String link(String app, String name) {
         return Links.to(PATH, "app", app, "name", name);
@@ -48,14 +53,21 @@ record JobPage(ApplicationApi api, TimeSource time) {
         JobApi jobs = JobApi.of(api, parameters);
         String name = nameIn(parameters);
         boolean onlyFailed = parameters.text("failed").equals("true");
-        Mono<Task> task = TaskNames.methodOf(name) == null
+        FailedReads failed = new FailedReads(link(jobs.app(), name));
+        Mono<ListedTask> task = TaskNames.methodOf(name) == null
                 ? Mono.empty()
-                : jobs.tasks().named("", name).next();
+                : failed.attempt("The task", jobs.tasks().named("", name).next());
+        String key = parameters.raw("concurrencyKey");
+        Mono<List<JobApi.Method>> methods = jobs.methods(name).cache();
+        Mono<JobApi.KeyBacklogs> keys = methods.filter(found -> !found.isEmpty())
+                .flatMap(found -> failed.attempt("The concurrency keys", jobs.keyBacklogs(name, key)))
+                .filter(found -> !found.backlogs().isEmpty());
         return Mono.zip(
-                        jobs.methods(name),
+                        methods,
                         jobs.find(name).singleOptional(),
                         jobs.runs(name, onlyFailed),
-                        task.singleOptional())
+                        task.singleOptional(),
+                        keys.singleOptional())
                 .flatMap(found -> {
                     JobApi.Job job = found.getT2().orElse(null);
                     List<JobApi.Run> runs = found.getT3();
@@ -73,8 +85,11 @@ record JobPage(ApplicationApi api, TimeSource time) {
                                     onlyFailed,
                                     RunChart.of(runs, time.now()),
                                     ListPart.of(runs, parameters),
+                                    found.getT5().orElse(null),
+                                    key,
                                     isLive,
-                                    parameters.number("retried")));
+                                    parameters.number("retried"),
+                                    failed.problems()));
                 });
     }
 }

@@ -2,6 +2,7 @@ package dev.inlay.dashboard.internal.page;
 
 import java.time.Duration;
 import java.time.Instant;
+import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
@@ -21,6 +22,7 @@ record JobRunPage(ApplicationApi api) {
      * @param arguments those of the failed trigger, of the task, or of the stored job
      * @param trigger the failed trigger of the run's due time, which can be retried
      * @param task null if a search does not find it
+     * @param problems the parts of the page that cannot be read
      */
     record Model(
             String app,
@@ -28,8 +30,9 @@ record JobRunPage(ApplicationApi api) {
             JobApi.@Nullable Run run,
             String arguments,
             FailedTriggers.@Nullable Trigger trigger,
-            @Nullable Task task,
-            boolean isLive) {}
+            @Nullable ListedTask task,
+            boolean isLive,
+            List<Problem> problems) {}
 
     /**
      * The parameter {@code id} names a run, and {@code failure} a failed trigger. Otherwise the run is the latest failed one, or the latest
@@ -58,7 +61,8 @@ record JobRunPage(ApplicationApi api) {
     }
 
     private static Mono<Model> ofFailure(JobApi jobs, String name, String id) {
-        return jobs.tasks().failure(id).singleOptional().flatMap(task -> Mono.justOrEmpty(task.map(Task::toTrigger))
+        return jobs.tasks().failure(id).singleOptional().flatMap(task -> Mono.justOrEmpty(
+                        task.map(ListedTask::toTrigger))
                 .switchIfEmpty(newestFailure(jobs, trigger -> trigger.id().equals(id)))
                 .switchIfEmpty(notFound(
                         "This failure has been retried or discarded. The page Jobs finds the task in every state."))
@@ -71,7 +75,8 @@ record JobRunPage(ApplicationApi api) {
                                 trigger.arguments(),
                                 trigger,
                                 task.orElse(null),
-                                false))));
+                                false,
+                                List.of()))));
     }
 
     private static Mono<JobApi.Run> lastAttemptOf(JobApi jobs, FailedTriggers.Trigger trigger) {
@@ -92,16 +97,26 @@ record JobRunPage(ApplicationApi api) {
     }
 
     private static Mono<Model> ofRun(JobApi jobs, JobApi.Run run) {
-        return taskOf(jobs.tasks(), run).singleOptional().flatMap(task -> triggerOf(jobs, run, task)
-                .map(trigger ->
-                        new Model(jobs.app(), run.job(), run, trigger.arguments(), trigger, task.orElse(null), false))
-                .switchIfEmpty(jobs.arguments(run.job(), task)
-                        .map(arguments -> new Model(
-                                jobs.app(), run.job(), run, arguments, null, task.orElse(null), !run.hasEnded()))));
+        FailedReads failed = new FailedReads(JobPage.link(jobs.app(), run.job()));
+        return failed.attempt("The task", taskOf(jobs.tasks(), run))
+                .singleOptional()
+                .flatMap(task -> failed.attempt("The failed jobs", triggerOf(jobs, run, task))
+                        .singleOptional()
+                        .flatMap(trigger -> Mono.justOrEmpty(trigger.map(FailedTriggers.Trigger::arguments))
+                                .switchIfEmpty(jobs.arguments(run.job(), task))
+                                .map(arguments -> new Model(
+                                        jobs.app(),
+                                        run.job(),
+                                        run,
+                                        arguments,
+                                        trigger.orElse(null),
+                                        task.orElse(null),
+                                        !run.hasEnded(),
+                                        failed.problems()))));
     }
 
     /** Several tasks have the same name if a key is used again. */
-    private static Mono<Task> taskOf(TaskApi tasks, JobApi.Run run) {
+    private static Mono<ListedTask> taskOf(TaskApi tasks, JobApi.Run run) {
         return run.hasFailed()
                 ? tasks.named("", run.job())
                         .filter(task -> !task.time().isBefore(run.startTime()))
@@ -111,11 +126,11 @@ record JobRunPage(ApplicationApi api) {
                         .next();
     }
 
-    private static Mono<FailedTriggers.Trigger> triggerOf(JobApi jobs, JobApi.Run run, Optional<Task> task) {
+    private static Mono<FailedTriggers.Trigger> triggerOf(JobApi jobs, JobApi.Run run, Optional<ListedTask> task) {
         return !run.hasFailed()
                 ? Mono.empty()
                 : Mono.justOrEmpty(task.filter(found -> !found.failedId().isEmpty() && hasEndedWith(run, found.time()))
-                                .map(Task::toTrigger))
+                                .map(ListedTask::toTrigger))
                         .switchIfEmpty(newestFailure(
                                 jobs,
                                 trigger -> trigger.actor().isEmpty()

@@ -16,8 +16,18 @@ record OutboxPage(ApplicationApi api) {
 
     private static final Logger LOG = LoggerFactory.getLogger(OutboxPage.class);
 
-    /** @param problem why the outbox cannot store or publish; empty if it can */
-    record Model(String app, long waiting, long lagMillis, long rejected, String problem, List<Undelivered> messages) {}
+    /**
+     * @param instance the one that has answered. The numbers are those of the table, which all instances share
+     * @param problem why that instance cannot store or publish; empty if it can
+     */
+    record Model(
+            String app,
+            String instance,
+            long waiting,
+            long lagMillis,
+            long rejected,
+            String problem,
+            List<Undelivered> messages) {}
 
     @JsonIgnoreProperties(ignoreUnknown = true)
     record Undelivered(
@@ -42,6 +52,7 @@ record OutboxPage(ApplicationApi api) {
                     JsonNode outbox = status.path("outbox");
                     return new Model(
                             app,
+                            WorkReads.instanceOf(status),
                             outbox.path("waiting").asLong(),
                             outbox.path("lagSeconds").asLong() * 1000,
                             outbox.path("rejected").asLong(),

@@ -44,7 +44,8 @@ final class OverviewPage {
             Graph graph,
             List<ApplicationSummary> applications,
             List<LogLine> log,
-            List<String> unchecked) {}
+            List<String> unchecked,
+            List<String> scopes) {}
 
     OverviewPage(Fleet fleet, WorkCheckCache work, TimeSource time) {
         this.work = work;
@@ -87,7 +88,8 @@ final class OverviewPage {
                 Graph.of(notes, calls),
                 first(applications, MAX_APPLICATIONS),
                 viewer.logs().find(new LogQuery("", false, "", null), LOG_LINES),
-                work.unchecked());
+                work.unchecked(),
+                work.scopes());
     }
 
     private static <T> List<T> first(List<T> all, int limit) {

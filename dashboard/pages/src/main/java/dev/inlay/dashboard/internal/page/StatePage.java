@@ -10,13 +10,13 @@ import dev.inlay.dashboard.internal.instance.Fleet;
 import dev.inlay.dashboard.internal.instance.Instance;
 import dev.inlay.dashboard.internal.instance.InstanceState;
 import dev.inlay.dashboard.internal.instance.RuntimeApi;
-import dev.inlay.dashboard.internal.instance.RuntimeApiException;
 import dev.inlay.dashboard.internal.instance.RuntimeMetadata;
 import dev.inlay.dashboard.internal.viewer.Viewer;
 import io.netty.handler.codec.http.HttpMethod;
 import io.netty.handler.codec.http.QueryStringEncoder;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -36,7 +36,9 @@ final class StatePage {
     private static final Logger LOG = LoggerFactory.getLogger(StatePage.class);
 
     private static final int MAX_KEYS = 200;
-    private static final int NOT_FOUND = 404;
+
+    /** A runtime stops reading keys after three seconds. */
+    private static final Duration LIST_TIMEOUT = Duration.ofSeconds(5);
 
     private final Fleet fleet;
     private final RuntimeApi api;
@@ -48,6 +50,7 @@ final class StatePage {
      * @param stores all applications with their stores
      * @param isListed whether the store was asked for its keys
      * @param keyNames the first keys with the prefix
+     * @param isComplete false if the store may have more keys with the prefix
      * @param problem why keys or the value cannot be shown, or were not changed; empty if there is none
      * @param value null if no key is selected, or if it has no value
      */
@@ -57,6 +60,7 @@ final class StatePage {
             String prefix,
             boolean isListed,
             List<String> keyNames,
+            boolean isComplete,
             String problem,
             String key,
             @Nullable Value value,
@@ -73,6 +77,11 @@ final class StatePage {
      * @param etag its version; empty if the store has none
      */
     record Value(String text, boolean isEditable, String etag) {}
+
+    private record KeyList(List<String> names, boolean isComplete) {
+
+        static final KeyList NONE = new KeyList(List.of(), true);
+    }
 
     private record Selection(Store store, Viewer viewer, Instance instance) {
 
@@ -103,21 +112,22 @@ final class StatePage {
         String key = parameters.raw("key");
         Selection selected = select(selections, parameters);
         if (selected == null) {
-            return Mono.just(
-                    new Model(stores, null, prefix, false, List.of(), problem, key, null, api.isSingleApplication()));
+            return Mono.just(new Model(
+                    stores, null, prefix, false, List.of(), true, problem, key, null, api.isSingleApplication()));
         }
         List<String> problems = new ArrayList<>(List.of(problem));
         boolean isListed = parameters.mayListKeysOf(selected.instance());
-        Mono<List<String>> keys = (isListed ? keys(selected, prefix) : Mono.just(List.<String>of()))
-                .onErrorResume(StatePage::cannotListKeys, error -> {
+        Mono<KeyList> keys = (isListed ? FailedReads.ifOffered(keys(selected, prefix)) : Mono.just(KeyList.NONE))
+                // Some stores only find a key that they are given, as does every store of daprd.
+                .switchIfEmpty(Mono.fromSupplier(() -> {
                     if (prefix.isEmpty()) {
                         problems.add(selected.store().type() + " cannot list its keys. Enter a whole key.");
                     }
-                    return Mono.just(prefix.isEmpty() ? List.of() : List.of(prefix));
-                })
+                    return prefix.isEmpty() ? KeyList.NONE : new KeyList(List.of(prefix), true);
+                }))
                 .onErrorResume(error -> {
                     problems.add(String.valueOf(error.getMessage()));
-                    return Mono.just(List.of());
+                    return Mono.just(KeyList.NONE);
                 });
         Mono<Value> value = key.isEmpty()
                 ? Mono.empty()
@@ -132,17 +142,12 @@ final class StatePage {
                         selected.store(),
                         prefix,
                         isListed,
-                        found,
+                        found.names(),
+                        found.isComplete(),
                         String.join(" ", new LinkedHashSet<>(problems)).strip(),
                         key,
                         current.orElse(null),
                         api.isSingleApplication())));
-    }
-
-    /** Stores that only find a key they are given, and every store of daprd, which does not know the address. */
-    private static boolean cannotListKeys(Throwable error) {
-        return error instanceof RuntimeApiException failure
-                && (failure.code().equals("ERR_STATE_STORE_NOT_SUPPORTED") || failure.status() == NOT_FOUND);
     }
 
     private List<Selection> selections(Viewer viewer) {
@@ -172,15 +177,23 @@ final class StatePage {
                 .orElse(null);
     }
 
-    private Mono<List<String>> keys(Selection selected, String prefix) {
+    private Mono<KeyList> keys(Selection selected, String prefix) {
         QueryStringEncoder path = new QueryStringEncoder(selected.path("/v1.0-alpha1", "/keys"));
         path.addParam("prefix", prefix);
-        path.addParam("limit", Integer.toString(MAX_KEYS));
-        return send(selected, HttpMethod.GET, path.toString(), Map.of(), null).map(answer -> {
-            List<String> keys = new ArrayList<>();
-            read(answer.body()).path("keys").forEach(key -> keys.add(key.asText()));
-            return keys;
-        });
+        path.addParam("limit", Integer.toString(MAX_KEYS + 1));
+        path.addParam("bounded", "true");
+        return selected.viewer()
+                .connect(
+                        selected.instance(),
+                        address -> api.send(HttpMethod.GET, address, path.toString(), Map.of(), null, LIST_TIMEOUT))
+                .map(answer -> {
+                    JsonNode list = read(answer.body());
+                    List<String> keys = new ArrayList<>();
+                    list.path("keys").forEach(key -> keys.add(key.asText()));
+                    return new KeyList(
+                            keys.subList(0, Math.min(keys.size(), MAX_KEYS)),
+                            keys.size() <= MAX_KEYS && list.path("complete").asBoolean(true));
+                });
     }
 
     private JsonNode read(byte[] content) {

@@ -29,14 +29,14 @@ record TaskApi(String app, Function<String, Mono<JsonNode>> runtime) {
      * @param next the token of the next page; empty on the last page
      * @param isComplete false if a limit has cut the search
      */
-    record Found(List<Task> tasks, String next, boolean isComplete) {
+    record Found(List<ListedTask> tasks, String next, boolean isComplete) {
 
-        Map<String, Task> byId(Function<Task, String> id) {
+        Map<String, ListedTask> byId(Function<ListedTask, String> id) {
             return tasks.stream().collect(Collectors.toMap(id, task -> task, (first, again) -> first));
         }
 
         Found followedBy(Found more) {
-            List<Task> all = new ArrayList<>(tasks);
+            List<ListedTask> all = new ArrayList<>(tasks);
             all.addAll(more.tasks);
             return new Found(all, more.next, isComplete && more.isComplete);
         }
@@ -44,6 +44,8 @@ record TaskApi(String app, Function<String, Mono<JsonNode>> runtime) {
 
     /** @param isComplete false if there may be more */
     record Count(long total, Map<String, Long> methods, boolean isComplete) {
+
+        static final Count NONE = new Count(0, Map.of(), true);
 
         static Count read(JsonNode answer) {
             Map<String, Long> methods = new TreeMap<>();
@@ -58,13 +60,10 @@ record TaskApi(String app, Function<String, Mono<JsonNode>> runtime) {
         }
     }
 
+    /** Empty if the runtime or the scheduler is too old to count. */
     Mono<Count> count(String state) {
-        return runtime.apply(Links.to(TASKS + "/count", "state", state)).map(Count::read);
-    }
-
-    /** Zero if the runtime or the scheduler is too old to count. The caller's other request reports any other fault. */
-    Mono<Count> countIfPossible(String state) {
-        return count(state).onErrorReturn(new Count(0, Map.of(), true));
+        return FailedReads.ifOffered(runtime.apply(Links.to(TASKS + "/count", "state", state)))
+                .map(Count::read);
     }
 
     /** Without stack traces. */
@@ -84,19 +83,18 @@ record TaskApi(String app, Function<String, Mono<JsonNode>> runtime) {
     }
 
     /** What has this name, with its stack trace. Empty also if the runtime or the scheduler is too old to search. */
-    Flux<Task> named(String state, String name) {
+    Flux<ListedTask> named(String state, String name) {
         return lookUp(state, name).filter(task -> task.name().equals(name));
     }
 
     /** As {@link #named}, for the id of a failed trigger. */
-    Mono<Task> failure(String id) {
+    Mono<ListedTask> failure(String id) {
         return lookUp("failed", id).filter(task -> task.failedId().equals(id)).next();
     }
 
-    private Flux<Task> lookUp(String state, String text) {
-        return page(state, text, "", JobApi.PAGE_SIZE, true)
-                .flatMapIterable(Found::tasks)
-                .onErrorComplete();
+    private Flux<ListedTask> lookUp(String state, String text) {
+        return FailedReads.ifOffered(page(state, text, "", JobApi.PAGE_SIZE, true))
+                .flatMapIterable(Found::tasks);
     }
 
     private Mono<Found> page(String state, String text, String pageToken, int limit, boolean withStackTraces) {
@@ -113,8 +111,8 @@ record TaskApi(String app, Function<String, Mono<JsonNode>> runtime) {
                         "stackTraces",
                         Boolean.toString(withStackTraces)))
                 .map(answer -> {
-                    List<Task> tasks = new ArrayList<>();
-                    answer.path("tasks").forEach(task -> tasks.add(Task.read(app, task)));
+                    List<ListedTask> tasks = new ArrayList<>();
+                    answer.path("tasks").forEach(task -> tasks.add(ListedTask.read(app, task)));
                     return new Found(
                             tasks,
                             answer.path("nextPageToken").asText(),

@@ -29,8 +29,9 @@ final class TopicPage {
      * The model.
      *
      * @param problem why dead letters stay where they are; empty if there is no reason
+     * @param problems the parts of the page that cannot be read
      */
-    record Model(List<Topics.Topic> topics, List<DeadLetters> deadLetters, String problem) {}
+    record Model(List<Topics.Topic> topics, List<DeadLetters> deadLetters, String problem, List<Problem> problems) {}
 
     /**
      * The events of a topic that an application did not accept.
@@ -50,33 +51,39 @@ final class TopicPage {
 
     private Mono<Model> model(Viewer viewer, String problem) {
         List<InstanceState> states = fleet.states(viewer::sees);
+        FailedReads failed = new FailedReads(PATH);
         return Flux.fromIterable(Topics.subscribers(states))
                 .flatMapSequential(
-                        state -> runtimes.get(viewer, state.instance(), SUBSCRIPTIONS)
-                                // daprd does not tell, and the viewer may not have the right.
-                                .onErrorResume(error -> Mono.empty())
+                        state -> failed.attempt(
+                                        "The backlogs and dead letters of "
+                                                + state.instance().appId(),
+                                        runtimes.get(viewer, state.instance(), SUBSCRIPTIONS))
                                 .map(answer -> new Topics.Backlog(state.instance(), answer.path("subscriptions"))),
                         CONCURRENT_REQUESTS)
                 .collectList()
                 .flatMap(backlogs -> Flux.fromIterable(backlogs)
-                        .flatMapSequential(backlog -> deadLetters(viewer, backlog), CONCURRENT_REQUESTS)
+                        .flatMapSequential(backlog -> deadLetters(viewer, backlog, failed), CONCURRENT_REQUESTS)
                         .collectList()
-                        .map(letters -> new Model(new Topics(states, backlogs).all(), letters, problem)));
+                        .map(letters ->
+                                new Model(new Topics(states, backlogs).all(), letters, problem, failed.problems())));
     }
 
-    private Flux<DeadLetters> deadLetters(Viewer viewer, Topics.Backlog backlog) {
+    private Flux<DeadLetters> deadLetters(Viewer viewer, Topics.Backlog backlog, FailedReads failed) {
         return Flux.fromIterable(backlog.subscriptions())
                 .filter(subscription -> subscription.path("deadLetters").asLong() > 0)
                 .concatMap(subscription -> {
                     String pubsub = subscription.path("pubsubname").asText();
                     String topic = subscription.path("topic").asText();
-                    return runtimes.get(viewer, backlog.instance(), path(pubsub, topic) + "?limit=" + MAX_LETTERS)
+                    return failed.attempt(
+                                    "The dead letters of " + topic,
+                                    runtimes.get(
+                                            viewer, backlog.instance(), path(pubsub, topic) + "?limit=" + MAX_LETTERS))
                             .map(answer -> {
                                 List<DeadLetter> events = new ArrayList<>();
                                 answer.path("messages").forEach(message -> events.add(DeadLetter.read(message)));
                                 return events;
                             })
-                            .onErrorReturn(List.of())
+                            .defaultIfEmpty(List.of())
                             .map(events -> new DeadLetters(
                                     backlog.instance().appId(),
                                     pubsub,

@@ -25,13 +25,20 @@ record WorkChecks(ApplicationApi api, Texts texts, Viewer viewer, String app, In
     private static final int MAX_WORKFLOWS = 100;
     private static final long LARGE_BACKLOG = 1000;
 
-    /** @param unchecked what could not be read, and why */
-    record Result(List<Problem> problems, List<String> unchecked) {
+    /**
+     * @param unchecked what could not be read, and why
+     * @param scopes which checks have covered only one of several instances
+     */
+    record Result(List<Problem> problems, List<String> unchecked, List<String> scopes) {
 
-        static final Result NONE = new Result(List.of(), List.of());
+        static final Result NONE = new Result(List.of(), List.of(), List.of());
+
+        static Result of(Problem problem) {
+            return new Result(List.of(problem), List.of(), List.of());
+        }
 
         static Result notChecked(String reason) {
-            return new Result(List.of(), List.of(reason));
+            return new Result(List.of(), List.of(reason), List.of());
         }
 
         Result plus(Result other) {
@@ -39,31 +46,34 @@ record WorkChecks(ApplicationApi api, Texts texts, Viewer viewer, String app, In
                     Stream.concat(problems.stream(), other.problems.stream()).toList(),
                     Stream.concat(unchecked.stream(), other.unchecked.stream())
                             .distinct()
-                            .toList());
+                            .toList(),
+                    Stream.concat(scopes.stream(), other.scopes.stream()).toList());
         }
     }
 
     Mono<Result> run() {
         List<InstanceState> instances = api.instances(viewer, app);
-        JobChecks jobs = new JobChecks(new JobApi(api, viewer, app), texts, now);
-        List<Flux<Problem>> checks =
-                new ArrayList<>(List.of(jobs.failedTriggers(), jobs.methods(), stuckTurns(instances)));
+        List<Flux<Result>> checks = new ArrayList<>();
+        if (api.api().isSingleApplication()) {
+            checks.add(reads().status().map(this::ofInstance).flux());
+            checks.add(strandedWork().map(Result::of));
+        }
+        checks.addAll(new JobChecks(new JobApi(api, viewer, app), texts, now).all());
+        checks.add(stuckTurns(instances).map(Result::of));
         if (reads().hasWorker()) {
             // In this order, a runtime that would ignore indexOnly fails at the queues, and scans nothing.
-            checks.add(
-                    Flux.concat(queues(), workflows("STALLED", Instant.MIN), workflows("FAILED", now.minus(RECENT))));
+            checks.add(Flux.concat(queues(), workflows("STALLED", Instant.MIN), workflows("FAILED", now.minus(RECENT)))
+                    .map(Result::of));
         }
         if (!Topics.subscribers(instances).isEmpty()) {
-            checks.add(subscriptions());
+            checks.add(reads().subscriptions().map(this::ofSubscription));
         }
-        if (api.api().isSingleApplication()) {
-            checks.add(0, reads().status().flatMapMany(status -> Flux.fromIterable(ofCluster(status))
-                    .concatWith(Flux.fromIterable(ofOutbox(status.path("outbox"))))));
-            checks.add(1, strandedWork());
+        if (instances.stream().allMatch(state -> state.metadata() == null)) {
+            checks.add(Flux.just(Result.notChecked(
+                    app + " has not sent its metadata, so its workflows, subscriptions and actors are unknown.")));
         }
         return Flux.fromIterable(checks)
-                .concatMap(check -> check.map(found -> new Result(List.of(found), List.of()))
-                        .onErrorResume(error -> Mono.just(ofError(error))))
+                .concatMap(check -> check.onErrorResume(error -> Mono.just(ofError(error))))
                 .reduce(Result.NONE, Result::plus);
     }
 
@@ -147,33 +157,49 @@ record WorkChecks(ApplicationApi api, Texts texts, Viewer viewer, String app, In
                         Links.to(QueuePage.PATH, "app", app)));
     }
 
-    private Flux<Problem> subscriptions() {
-        return reads().subscriptions().concatMapIterable(subscription -> {
-            String topic = subscription.path("topic").asText();
-            long dead = subscription.path("deadLetters").asLong();
-            long waiting = subscription.path("waiting").asLong();
-            List<Problem> problems = new ArrayList<>();
-            if (dead > 0) {
-                problems.add(new Problem(
-                        app + " has " + texts.count(dead, "dead letter"), "The topic is " + topic, TopicPage.PATH));
-            }
-            if (waiting >= LARGE_BACKLOG) {
-                problems.add(new Problem(
-                        app + " has a backlog of events", waiting + " wait in the topic " + topic, TopicPage.PATH));
-            }
-            return problems;
-        });
+    private Result ofSubscription(JsonNode subscription) {
+        String topic = subscription.path("topic").asText();
+        long dead = subscription.path("deadLetters").asLong();
+        long waiting = subscription.path("waiting").asLong();
+        List<Problem> problems = new ArrayList<>();
+        if (dead > 0) {
+            problems.add(new Problem(
+                    app + " has " + texts.count(dead, "dead letter"), "The topic is " + topic, TopicPage.PATH));
+        }
+        if (waiting >= LARGE_BACKLOG) {
+            problems.add(new Problem(
+                    app + " has a backlog of events", waiting + " wait in the topic " + topic, TopicPage.PATH));
+        }
+        boolean isUncounted =
+                !subscription.path("deadLetterTopic").asText().isEmpty() && !subscription.has("deadLetters");
+        return new Result(
+                problems,
+                isUncounted
+                        ? List.of(app + ": the broker has not counted the dead letters of the topic " + topic + ".")
+                        : List.of(),
+                List.of());
     }
 
-    private List<Problem> ofCluster(JsonNode status) {
+    /** The members of a cluster do not tell each other their problems. */
+    private Result ofInstance(JsonNode status) {
+        String instance = WorkReads.instanceOf(status);
         List<String> reasons = new ArrayList<>(reads().warningsOf(status));
         if (reasons.isEmpty() && !status.at("/members/hasLease").asBoolean(true)) {
             reasons.add("The instance has no lease in the cluster.");
         }
-        return reasons.stream()
+        Stream<Problem> unhealthy = reasons.stream()
                 .map(reason -> new Problem(
-                        "An instance of " + app + " is unhealthy", reason, "/applications/" + Links.encode(app)))
-                .toList();
+                        "An instance of " + app + " is unhealthy",
+                        instance + ": " + reason,
+                        "/applications/" + Links.encode(app)));
+        return new Result(
+                Stream.concat(unhealthy, ofOutbox(status.path("outbox")).stream())
+                        .toList(),
+                List.of(),
+                status.at("/members/total").asInt() > 1
+                        ? List.of("Health, stuck actors and errors of the outbox are those of " + instance
+                                + " only. The other checks cover all instances.")
+                        : List.of());
     }
 
     private List<Problem> ofOutbox(JsonNode outbox) {

@@ -28,6 +28,11 @@ record WorkReads(ApplicationApi api, Viewer viewer, String app) {
         return api.get(viewer, app, "/status");
     }
 
+    /** The name of the instance that has sent this status. An earlier release does not tell it. */
+    static String instanceOf(JsonNode status) {
+        return status.path("instance").asText("the instance that has answered");
+    }
+
     List<String> warningsOf(JsonNode status) {
         return api.listOf(status.path("warnings"), String.class);
     }

@@ -13,8 +13,11 @@ import io.netty.handler.codec.http.HttpHeaders;
 import io.netty.handler.codec.http.HttpMethod;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import reactor.core.publisher.Mono;
+import reactor.test.scheduler.VirtualTimeScheduler;
 
 /** The pages of the application {@code shop}, for whose runtime the test answers. */
 abstract class EmbeddedPages implements RuntimeTransport {
@@ -27,6 +30,14 @@ abstract class EmbeddedPages implements RuntimeTransport {
     }
 
     String get(String path) {
+        return answer(HttpMethod.GET, path, Map.of()).body();
+    }
+
+    PageResponse submit(String path, Map<String, String> fields) {
+        return answer(HttpMethod.POST, path, fields);
+    }
+
+    private PageResponse answer(HttpMethod method, String path, Map<String, String> fields) {
         RuntimeApi api = new RuntimeApi(this);
         Instance self = new Instance("", "shop", "self", Instant.EPOCH, "127.0.0.1", 0, 0, 0, null);
         Fleet fleet = new Fleet(() -> List.of(self), api, TimeSource.system());
@@ -34,9 +45,16 @@ abstract class EmbeddedPages implements RuntimeTransport {
         HttpHeaders headers = new DefaultHttpHeaders().set("Authorization", "Bearer secret");
         Access access = new TokenAccess(
                 new ApplicationViewer("ann", true, false), "secret", new TokenAccess.Cookie("session", ""), "");
-        return Dashboard.embedded(fleet, api, TimeSource.system())
-                .answer(new PageRequest(HttpMethod.GET, path, headers, Mono.empty()), access)
-                .block(LIMIT)
-                .body();
+        Mono<Map<String, String>> form = access.visit(headers, "").map(visit -> {
+            Map<String, String> all = new HashMap<>(fields);
+            all.putAll(Map.of("token", visit.formToken(), "app", "shop"));
+            return all;
+        });
+        // The time stands still, so the overview waits for its checks also on a busy machine.
+        VirtualTimeScheduler clock = VirtualTimeScheduler.create();
+        clock.advanceTimeTo(Instant.now());
+        return Dashboard.embedded(fleet, api, TimeSource.of(clock))
+                .answer(new PageRequest(method, path, headers, form), access)
+                .block(LIMIT);
     }
 }

@@ -5,6 +5,7 @@ import dev.inlay.api.http.HttpApiServer;
 import dev.inlay.cluster.ClusterStatus;
 import dev.inlay.codec.JsonCodec;
 import dev.inlay.error.ErrorMessages;
+import dev.inlay.internal.host.ProcessName;
 import dev.inlay.message.InvokeRequest;
 import dev.inlay.message.InvokeResponse;
 import dev.inlay.message.MessageBody;
@@ -46,6 +47,7 @@ public final class DashboardApi {
 
     private static final int MAX_UNDELIVERED = 500;
 
+    private final ProcessName instance = new ProcessName();
     private final InlayRuntime runtime;
     private final @Nullable OutboxLifecycle outboxes;
     private final Function<InvokeRequest, Mono<InvokeResponse>> api;
@@ -95,6 +97,7 @@ public final class DashboardApi {
                                 cluster == null ? null : cluster.warning())
                         .filter(Objects::nonNull)
                         .toList());
+        status.put("instance", instance.get());
         status.put("members", members());
         outbox().ifPresent(outbox -> status.put(
                 "outbox",

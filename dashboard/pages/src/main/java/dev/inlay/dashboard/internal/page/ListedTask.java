@@ -13,7 +13,7 @@ import java.util.regex.Pattern;
  * @param time when it is due, has started or has ended
  * @param link the page that says the most about it in this state
  */
-record Task(
+record ListedTask(
         String name,
         String method,
         String title,
@@ -31,11 +31,11 @@ record Task(
     /** The method of a reminder, whose label is the id of its actor. */
     private static final Pattern ACTOR = Pattern.compile("\\(actor (.*)\\)");
 
-    static Task read(String app, JsonNode task) {
+    static ListedTask read(String app, JsonNode task) {
         String name = task.path("name").asText();
         String method = task.path("method").asText();
         JsonNode arguments = task.path("arguments");
-        return new Task(
+        return new ListedTask(
                 name,
                 method,
                 task.path("label").asText(TaskNames.methodOf(name) == null ? name : method),

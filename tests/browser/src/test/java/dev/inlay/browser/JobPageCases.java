@@ -89,7 +89,7 @@ abstract class JobPageCases {
         "jobs, /jobs, succeeded, 390, dark",
         "jobs-recurring, /jobs?view=recurring, nightly, 1440, dark",
         "jobs-waiting, /jobs?view=waiting, Letters.send:, 1440, light",
-        "jobs-all, /jobs?view=all, Mail for order 4710, 1440, light",
+        "jobs-all, /jobs?view=all, Mail for order 4711, 1440, light",
         "jobs-all, /jobs?view=all&text=order, Mail for order 4712, 390, dark",
         "jobs-all-empty, /jobs?view=all&text=none, No job or task, 1440, light",
         "jobs-scheduled, /jobs?view=scheduled, <b>later</b>, 1440, light",
@@ -127,21 +127,21 @@ abstract class JobPageCases {
     @Order(2)
     @Test
     void thePictureOfTheReadmeShowsProblemsJobsRunsAndAWorkflow() throws IOException {
-        Collage picture = new Collage(1440, 1290);
+        Collage picture = new Collage(1440, 1335);
 
         browser.show(1440, "light");
         open("/overview", ".problem", "4 failed jobs", "failed workflow");
-        picture.add(browser, "body", new Rectangle(0, 0, 1440, 330));
+        picture.add(browser, "body", new Rectangle(0, 0, 1440, 317));
         browser.show(DashboardTests.NAVIGATION_WIDTH + 1440, "light");
         open("/jobs", "main", "Letters.collect", "succeeded");
-        picture.add(browser, "main", new Rectangle(0, 330, 1440, 420));
+        picture.add(browser, "main", new Rectangle(0, 317, 1440, 478));
         browser.show(DashboardTests.NAVIGATION_WIDTH + 720, "light");
         open("/job?name=Letters.collect", "main", "Throughput");
-        picture.add(browser, "main", new Rectangle(0, 750, 720, 540));
+        picture.add(browser, "main", new Rectangle(0, 795, 720, 540));
         open("/workflows?status=FAILED", "tbody", "failed");
         find("tbody a").click();
         awaitText(".title .badge", "failed");
-        picture.add(browser, "main", new Rectangle(720, 750, 720, 540));
+        picture.add(browser, "main", new Rectangle(720, 795, 720, 540));
 
         picture.write("dashboard-embedded.png");
     }

@@ -192,7 +192,7 @@ class LargeTablesTests {
         "/jobs?view=waiting&text=none, No waiting job",
         "/jobs?view=scheduled, remind-0000001",
         "/jobs?view=due, paused",
-        "/jobs?view=retrying, No retrying job",
+        "/jobs?view=retrying, but later ones may",
         "/jobs?view=succeeded, No succeeded job",
         "/jobs?view=all&text=remind-0400000, scheduled",
         "/jobs?view=all&text=order-4711, No job or task",

@@ -78,7 +78,8 @@ record TaskApi(String app, Function<String, Mono<JsonNode>> runtime) {
                                         limit - found.tasks().size(),
                                         false))
                                 .map(found::followedBy))
-                .take(MAX_REQUESTS)
+                // Each request for retrying tasks can read 10,000 scheduled ones, and an open list repeats it.
+                .take(state.equals("retrying") ? 1 : MAX_REQUESTS)
                 .last();
     }
 

@@ -140,7 +140,7 @@ record WorkChecks(ApplicationApi api, Texts texts, Viewer viewer, String app, In
                 .map(found -> new Problem(
                         app + " has " + (found.size() == MAX_WORKFLOWS ? "at least " : "")
                                 + texts.count(found.size(), texts.words(status) + " workflow"),
-                        "The newest is "
+                        "The newest has the id "
                                 + Excerpts.ofName(
                                         found.get(0).path("instanceId").asText() + " ("
                                                 + found.get(0).path("name").asText() + ")"),

@@ -124,6 +124,8 @@ class PartialAnswerTests extends EmbeddedPages {
                 .doesNotContain(GREEN);
 
         respond("/subscriptions", "{'subscriptions':[{'topic':'orders','deadLetters':2}]}");
+        respond("/dead-letters/", "{'messages':[{'data_base64':'AQI='}]}");
+        assertThat(get("/topics")).contains("only the first 1.");
         answers.put("/dead-letters/", answer(500, BUSY));
         assertThat(get("/topics")).contains("The dead letters of orders cannot be read", BUSY);
     }
@@ -140,9 +142,11 @@ class PartialAnswerTests extends EmbeddedPages {
     @Test
     void aCountOfRetriesThatHasStoppedAtItsLimitIsNotGreen() {
         respond("count?state=retrying", "{'total':0,'complete':false}");
+        respond("tasks?state=retrying", "{'tasks':[],'nextPageToken':'later'}");
 
         assertThat(get("/overview")).contains("only among the 10,000").doesNotContain(GREEN);
-        assertThat(get("/jobs?view=retrying")).contains("0+", "covers only the 10,000");
+        assertThat(get("/jobs?view=retrying")).contains("0+", "covers only the 10,000", "Next page");
+        assertThat(requests).noneMatch(request -> request.contains("pageToken=later"));
     }
 
     @Test

@@ -83,6 +83,14 @@ class TaskPagesTests extends EmbeddedPages {
     }
 
     @Test
+    void aTaskThatWaitsForItsNextAttemptIsRetryingOnItsPageAsInTheLists() {
+        answers.put("/search", """
+                {'jobs':[{'name':'inlay.task:Bank.pay:1','state':'SCHEDULED','nextTime':'2030-01-01T00:00:00Z','failedAttempts':1}]}""");
+
+        assertThat(get("/job?name=inlay.task:Bank.pay:1")).contains(">retrying<", "Next attempt");
+    }
+
+    @Test
     void aRuntimeThatCannotSearchKeepsItsLists() {
         answers.put("/tasks", null);
         answers.put("/failed-triggers", failedMails(1));

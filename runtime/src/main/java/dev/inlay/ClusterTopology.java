@@ -13,10 +13,13 @@ import dev.inlay.component.ComponentHandle;
 import dev.inlay.component.ComponentRegistry;
 import dev.inlay.internal.contract.Contracts;
 import dev.inlay.job.internal.replica.DatabaseClock;
+import dev.inlay.peer.IncomingActorCalls;
 import dev.inlay.peer.NameResolver;
+import dev.inlay.peer.OutgoingActorCalls;
 import dev.inlay.peer.PeerAddress;
 import dev.inlay.peer.PeerCredentials;
 import dev.inlay.peer.PeerTransport;
+import dev.inlay.peer.internal.ActorCallEncoding;
 import dev.inlay.peer.internal.RuleDirectory;
 import dev.inlay.placement.Placement;
 import dev.inlay.scheduler.JobScheduler;
@@ -24,6 +27,7 @@ import dev.inlay.state.ActorStore;
 import dev.inlay.time.TimeSource;
 import java.util.Objects;
 import java.util.function.Function;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import reactor.core.publisher.Mono;
 
@@ -36,6 +40,8 @@ final class ClusterTopology implements Topology {
     private final ComponentHandle<ClusterStore> store;
     private final JobScheduler scheduler;
     private final boolean isClient;
+    private final boolean expectsPort;
+    private final Mono<Void> callsDrained;
 
     ClusterTopology(
             InlayRuntimes.Builder builder, ClusterSettings settings, ComponentRegistry registry, String trustDomain) {
@@ -43,6 +49,8 @@ final class ClusterTopology implements Topology {
         this.app = builder.options.app();
         this.isClient = settings.isClient();
         this.cluster = new Cluster(settings, app, trustDomain, store, builder.time);
+        this.expectsPort = !isClient && settings.calls() != ClusterSettings.Calls.DATABASE;
+        this.callsDrained = cluster.drainCalls().timeout(builder.options.gracePeriod(), Mono.empty(), builder.time.uncontrolled().scheduler());
         if (builder.meters != null) {
             ClusterMeters.register(cluster::status, builder.meters);
         }
@@ -111,7 +119,7 @@ final class ClusterTopology implements Topology {
 
     @Override
     public Mono<Void> unregister() {
-        return cluster.nameResolver().unregister();
+        return cluster.nameResolver().unregister().then(callsDrained);
     }
 
     @Override
@@ -123,6 +131,22 @@ final class ClusterTopology implements Topology {
     public PeerTransport actorTransport(PeerTransport common, Function<PeerCredentials, PeerTransport> factory) {
         cluster.use(common);
         return common;
+    }
+
+    @Override
+    public OutgoingActorCalls actorCalls(
+            OutgoingActorCalls network, Supplier<IncomingActorCalls> local, ActorCallEncoding encoding) {
+        return cluster.actorCalls(network, local, encoding);
+    }
+
+    @Override
+    public boolean expectsPort() {
+        return expectsPort;
+    }
+
+    @Override
+    public @Nullable PeerAddress addressWithoutPort() {
+        return cluster.addressWithoutPort();
     }
 
     @Override

@@ -35,10 +35,12 @@ import dev.inlay.peer.PeerServer;
 import dev.inlay.peer.PeerTransport;
 import dev.inlay.peer.RemoteActors;
 import dev.inlay.peer.RemoteApps;
+import dev.inlay.peer.internal.ActorCallEncoding;
 import dev.inlay.peer.internal.RuleDirectory;
 import dev.inlay.pubsub.RawPublishClient;
 import dev.inlay.resiliency.ReplaceablePolicies;
 import dev.inlay.scheduler.JobScheduler;
+import dev.inlay.state.ActorStore;
 import dev.inlay.telemetry.Telemetry;
 import dev.inlay.time.TimeSource;
 import dev.inlay.time.internal.DetachedThreads;
@@ -161,7 +163,11 @@ final class DefaultInlayRuntime implements InlayRuntime {
                 topology.placement(),
                 builder.placementTimeout,
                 builder.defaultActorStore,
-                new RemoteActors(options.app(), actorTransport, builder.codec, options.maxBodySize()),
+                topology.actorCalls(
+                        new RemoteActors(options.app(), actorTransport, builder.codec, options.maxBodySize()),
+                        () -> blocks.client(IncomingActorCalls.class),
+                        new ActorCallEncoding(
+                                new ActorStore(registry, builder.defaultActorStore).callCipher(), builder.codec, options.maxBodySize())),
                 () -> {
                     PeerAddress address = internalAddress();
                     return address == null ? new PeerAddress(port.host().address(), 0) : address;
@@ -218,7 +224,7 @@ final class DefaultInlayRuntime implements InlayRuntime {
 
     @Override
     public Mono<Void> start() {
-        return (topology.isClient() ? Mono.empty() : Mono.fromRunnable(port::reserve))
+        return (topology.expectsPort() ? Mono.fromRunnable(port::reserve) : Mono.empty())
                 .then(Mono.fromRunnable(DetachedThreads::prestartParallel))
                 .then(Mono.when(Mono.fromRunnable(this::startScheduler), registry.start(), transport.prepare()))
                 .then(topology.join())

@@ -4,13 +4,17 @@ import dev.inlay.cluster.ClusterSettings;
 import dev.inlay.cluster.ClusterStatus;
 import dev.inlay.cluster.internal.NonMember;
 import dev.inlay.component.ComponentRegistry;
+import dev.inlay.peer.IncomingActorCalls;
+import dev.inlay.peer.OutgoingActorCalls;
 import dev.inlay.peer.PeerCredentials;
 import dev.inlay.peer.PeerTransport;
 import dev.inlay.peer.ServiceConnector;
+import dev.inlay.peer.internal.ActorCallEncoding;
 import dev.inlay.placement.Placement;
 import dev.inlay.scheduler.JobScheduler;
 import dev.inlay.time.TimeSource;
 import java.util.function.Function;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import reactor.core.publisher.Mono;
 
@@ -60,6 +64,12 @@ final class FormerMemberTopology implements Topology {
         PeerTransport transport = factory.apply(nonMember.cluster().credentials());
         nonMember.cluster().use(transport);
         return transport;
+    }
+
+    @Override
+    public OutgoingActorCalls actorCalls(
+            OutgoingActorCalls network, Supplier<IncomingActorCalls> local, ActorCallEncoding encoding) {
+        return nonMember.cluster().actorCalls(network, local, encoding);
     }
 
     @Override

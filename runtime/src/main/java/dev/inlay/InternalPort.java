@@ -29,7 +29,8 @@ final class InternalPort {
 
     private volatile Mono<Void> closed = Mono.empty();
 
-    private record Serving(PeerServer server, PeerAddress address) {}
+    /** @param server null if the instance serves through the database alone */
+    private record Serving(@Nullable PeerServer server, PeerAddress address) {}
 
     InternalPort(
             RuntimeOptions options,
@@ -103,6 +104,12 @@ final class InternalPort {
      */
     Mono<Void> open(Function<InetSocketAddress, PeerServer> servers, Runnable opened) {
         return topology.join().then(Mono.defer(() -> {
+            PeerAddress withoutPort = topology.addressWithoutPort();
+            if (withoutPort != null) {
+                serving.set(new Serving(null, withoutPort));
+                opened.run();
+                return topology.register(withoutPort);
+            }
             PeerServer server = servers.apply(listenAddress());
             release();
             return server.start().flatMap(port -> {
@@ -134,8 +141,9 @@ final class InternalPort {
         Serving open = serving.getAndSet(null);
         if (open != null) {
             closing.run();
+            PeerServer server = open.server();
             closed = Mono.when(unregister(), topology.unregister())
-                    .then(open.server().stop(options.gracePeriod()))
+                    .then(server == null ? Mono.empty() : server.stop(options.gracePeriod()))
                     .cache();
         }
         return closed;

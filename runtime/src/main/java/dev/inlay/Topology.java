@@ -7,18 +7,22 @@ import dev.inlay.cluster.internal.InstanceSigns;
 import dev.inlay.component.ComponentHandle;
 import dev.inlay.component.ComponentRegistry;
 import dev.inlay.internal.contract.Contracts;
+import dev.inlay.peer.IncomingActorCalls;
 import dev.inlay.peer.NameResolver;
+import dev.inlay.peer.OutgoingActorCalls;
 import dev.inlay.peer.PeerAddress;
 import dev.inlay.peer.PeerCredentials;
 import dev.inlay.peer.PeerTransport;
 import dev.inlay.peer.ServiceAddresses;
 import dev.inlay.peer.ServiceConnector;
+import dev.inlay.peer.internal.ActorCallEncoding;
 import dev.inlay.peer.internal.RuleDirectory;
 import dev.inlay.placement.Placement;
 import dev.inlay.scheduler.JobScheduler;
 import dev.inlay.time.TimeSource;
 import java.util.Optional;
 import java.util.function.Function;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import reactor.core.publisher.Mono;
 import reactor.netty.resources.LoopResources;
@@ -98,6 +102,27 @@ sealed interface Topology permits StandaloneTopology, FormerMemberTopology, Clus
      */
     default PeerTransport actorTransport(PeerTransport common, Function<PeerCredentials, PeerTransport> factory) {
         return common;
+    }
+
+    /**
+     * The calls of actors in other instances. Is called once, before {@link #join}.
+     *
+     * @param network those through the {@link #actorTransport}
+     * @param local serves the calls that arrive without the internal port
+     */
+    default OutgoingActorCalls actorCalls(
+            OutgoingActorCalls network, Supplier<IncomingActorCalls> local, ActorCallEncoding encoding) {
+        return network;
+    }
+
+    /** Whether the settings ask for an internal port. If not, {@link #addressWithoutPort} decides. */
+    default boolean expectsPort() {
+        return true;
+    }
+
+    /** What stands for the address of an instance that serves without an internal port; null if it needs one. Follows {@link #join}. */
+    default @Nullable PeerAddress addressWithoutPort() {
+        return null;
     }
 
     /** Whether the instance has no internal port, and gets no background work. */

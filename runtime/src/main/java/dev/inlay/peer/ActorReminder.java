@@ -1,6 +1,9 @@
 package dev.inlay.peer;
 
+import com.google.protobuf.Any;
+import com.google.protobuf.UnsafeByteOperations;
 import dev.inlay.annotation.InternalApi;
+import dev.inlay.protocol.internal.peer.Reminder;
 
 /**
  * A due reminder that one instance passes to another one, where the actor is.
@@ -12,4 +15,22 @@ import dev.inlay.annotation.InternalApi;
  * @param data the data with which the reminder was created
  */
 @InternalApi
-public record ActorReminder(String type, String id, String name, String dataType, byte[] data) {}
+public record ActorReminder(String type, String id, String name, String dataType, byte[] data) {
+
+    static ActorReminder of(Reminder message) {
+        return new ActorReminder(
+                message.getActorType(),
+                message.getActorId(),
+                message.getName(),
+                message.getData().getTypeUrl(),
+                message.getData().getValue().toByteArray());
+    }
+
+    Reminder toMessage() {
+        Reminder.Builder message = Reminder.newBuilder().setActorType(type).setActorId(id).setName(name);
+        if (!dataType.isEmpty()) {
+            message.setData(Any.newBuilder().setTypeUrl(dataType).setValue(UnsafeByteOperations.unsafeWrap(data)));
+        }
+        return message.build();
+    }
+}

@@ -1,8 +1,12 @@
 package dev.inlay.peer;
 
 import dev.inlay.annotation.InternalApi;
+import dev.inlay.component.AppIdentity;
 import dev.inlay.message.InvokeRequest;
 import dev.inlay.message.InvokeResponse;
+import dev.inlay.peer.internal.ActorCallEncoding;
+import dev.inlay.peer.internal.EncodedCallHandler;
+import java.util.function.Supplier;
 import reactor.core.publisher.Mono;
 
 /**
@@ -17,4 +21,9 @@ public interface IncomingActorCalls {
 
     /** Delivers a reminder. */
     Mono<Void> remind(ActorReminder reminder);
+
+    /** Serves the calls that other instances of an application make with {@link OutgoingActorCalls#encoded}. */
+    static EncodedCallHandler encoded(AppIdentity app, Supplier<IncomingActorCalls> actors, ActorCallEncoding encoding) {
+        return new EncodedActorService(app, actors, encoding);
+    }
 }

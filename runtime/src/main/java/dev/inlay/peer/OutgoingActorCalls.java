@@ -3,6 +3,8 @@ package dev.inlay.peer;
 import dev.inlay.annotation.InternalApi;
 import dev.inlay.message.InvokeRequest;
 import dev.inlay.message.InvokeResponse;
+import dev.inlay.peer.internal.ActorCallEncoding;
+import dev.inlay.peer.internal.EncodedCalls;
 import reactor.core.publisher.Flux;
 import reactor.core.publisher.Mono;
 
@@ -36,5 +38,10 @@ public interface OutgoingActorCalls {
     default Flux<InvokeResponse> stream(
             PeerAddress address, String appId, String type, String id, InvokeRequest request) {
         return Flux.error(new UnsupportedOperationException("these calls of actors have no streams"));
+    }
+
+    /** Makes the calls as bytes, which {@link IncomingActorCalls#encoded} serves. */
+    static OutgoingActorCalls encoded(EncodedCalls transport, ActorCallEncoding encoding) {
+        return new EncodedActorCalls(transport, encoding);
     }
 }

@@ -36,6 +36,16 @@ public final class PeerException extends InlayException {
         return of(GoStatus.text(effective.getCode(), GoStatus.description(effective)), effective);
     }
 
+    /** The failure that another instance has reported without gRPC. */
+    static PeerException of(int code, String description) {
+        return of(Status.fromCodeValue(code).withDescription(description));
+    }
+
+    /** A call without gRPC has got no response. */
+    static PeerException unanswered(NoResponseException failure) {
+        return of(Status.UNAVAILABLE.withDescription(failure.getMessage()).withCause(failure));
+    }
+
     /** The same exception with another message. */
     public PeerException withMessage(String message) {
         return of(message, status);

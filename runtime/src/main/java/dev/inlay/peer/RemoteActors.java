@@ -1,7 +1,5 @@
 package dev.inlay.peer;
 
-import com.google.protobuf.Any;
-import com.google.protobuf.UnsafeByteOperations;
 import dev.inlay.annotation.InternalApi;
 import dev.inlay.codec.JsonCodec;
 import dev.inlay.component.AppIdentity;
@@ -74,16 +72,7 @@ public final class RemoteActors implements OutgoingActorCalls {
 
     @Override
     public Mono<Void> remind(PeerAddress address, String appId, ActorReminder reminder) {
-        Reminder.Builder message = Reminder.newBuilder()
-                .setActorType(reminder.type())
-                .setActorId(reminder.id())
-                .setName(reminder.name());
-        if (!reminder.dataType().isEmpty()) {
-            message.setData(Any.newBuilder()
-                    .setTypeUrl(reminder.dataType())
-                    .setValue(UnsafeByteOperations.unsafeWrap(reminder.data())));
-        }
-        Reminder request = message.build();
+        Reminder request = reminder.toMessage();
         return ReactiveCalls.unary(
                         channel(address, appId),
                         ServiceInvocationGrpc.getCallActorReminderMethod(),

@@ -127,12 +127,7 @@ final class ServiceInvocationService extends ServiceInvocationGrpc.ServiceInvoca
 
     /** Must be called in the gRPC context of the call. */
     Mono<Empty> remindActor(Reminder reminder) {
-        ActorReminder due = new ActorReminder(
-                reminder.getActorType(),
-                reminder.getActorId(),
-                reminder.getName(),
-                reminder.getData().getTypeUrl(),
-                reminder.getData().getValue().toByteArray());
+        ActorReminder due = ActorReminder.of(reminder);
         Mono<Void> delivered = actors instanceof RuntimeActorCalls runtime
                 ? runtime.remind(due, AccessControlInterceptor.callerApp())
                 : actors.remind(due);

@@ -1,9 +1,12 @@
 package dev.inlay.state;
 
 import dev.inlay.annotation.InternalApi;
+import dev.inlay.block.ComponentSettings;
 import dev.inlay.component.ComponentHandle;
 import dev.inlay.component.ComponentLookup;
+import dev.inlay.peer.internal.ActorCallEncoding;
 import org.jspecify.annotations.Nullable;
+import reactor.core.publisher.Mono;
 
 /**
  * Finds the state store for actors: the one whose metadata contain {@code actorStateStore: "true"}, otherwise the fallback.
@@ -31,5 +34,17 @@ public final class ActorStore {
             }
         }
         return fallback == null ? null : components.find(StateStore.class, fallback);
+    }
+
+    /** The cipher for calls of actors that pass through a database. Waits only for a store that has a key and is not ready. */
+    public Mono<ActorCallEncoding.Cipher> callCipher() {
+        ComponentSettings<ActorCallEncoding.Cipher> ciphers = new ComponentSettings<>(
+                context -> new ActorCallCipher(ValueCipher.of(context), ValueCipher.coversActors(context)));
+        return Mono.defer(() -> {
+            ComponentHandle<StateStore> store = find();
+            return store == null || !ValueCipher.isConfigured(store.context())
+                    ? Mono.just(ActorCallCipher.NONE)
+                    : store.whenReady().map(ready -> ciphers.of(store.context()));
+        });
     }
 }

@@ -648,6 +648,9 @@ public record InlayProperties(
      * @param moveFrom Where the application had its data before it had this cluster: in the default file, or in its redis. The first
      *     instance copies state, actors, workflows, jobs and waiting events into the cluster before it starts, once. Nothing is moved
      *     by default.
+     * @param calls How the calls of actors and workflows travel between the instances: over the network, through the database, or, with auto,
+     *     through the database only where connections fail. With database, no internal port opens. Defaults to network, but to auto with
+     *     inlay.defaults=3.
      */
     public record Cluster(
             @Nullable Store store,
@@ -657,11 +660,25 @@ public record InlayProperties(
             @DefaultValue("true") boolean member,
             @DefaultValue("30s") Duration initTimeout,
             @DefaultValue("host") Role role,
-            @Nullable Source moveFrom) {
+            @Nullable Source moveFrom,
+            @DefaultValue("network") Calls calls) {
 
         /** Binds the properties. */
         @ConstructorBinding
         public Cluster {}
+
+        /** Settings with calls over the network. */
+        public Cluster(
+                @Nullable Store store,
+                Duration lease,
+                @Nullable String sslBundle,
+                Map<String, String> metadata,
+                boolean member,
+                Duration initTimeout,
+                Role role,
+                @Nullable Source moveFrom) {
+            this(store, lease, sslBundle, metadata, member, initTimeout, role, moveFrom, Calls.NETWORK);
+        }
 
         /** Settings that move no data. */
         public Cluster(
@@ -694,6 +711,16 @@ public record InlayProperties(
                 Map<String, String> metadata,
                 boolean member) {
             this(store, lease, sslBundle, metadata, member, ClusterDefaults.INIT_TIMEOUT);
+        }
+
+        /** How the calls of actors and workflows travel between the instances of one application. */
+        public enum Calls {
+            /** Through the internal port, unless the other instance has none. */
+            NETWORK,
+            /** Through the internal port, and through the database while connections fail. */
+            AUTO,
+            /** Through PostgreSQL or MySQL. No internal port opens. */
+            DATABASE
         }
 
         /** What an instance does in a cluster. */

@@ -1,31 +1,51 @@
 package dev.inlay.cluster.internal;
 
 import dev.inlay.cluster.ClusterSettings;
+import dev.inlay.cluster.ClusterSettings.Calls;
 import dev.inlay.cluster.ClusterStatus;
+import dev.inlay.cluster.internal.mailbox.Mailbox;
+import dev.inlay.cluster.internal.mailbox.MailboxStore;
 import dev.inlay.component.AppIdentity;
 import dev.inlay.component.ComponentHandle;
+import dev.inlay.error.ErrorMessages;
 import dev.inlay.internal.contract.ContractMembers;
 import dev.inlay.message.RandomIds;
+import dev.inlay.peer.IncomingActorCalls;
 import dev.inlay.peer.NameResolver;
+import dev.inlay.peer.OutgoingActorCalls;
+import dev.inlay.peer.PeerAddress;
 import dev.inlay.peer.PeerCredentials;
 import dev.inlay.peer.PeerTransport;
+import dev.inlay.peer.internal.ActorCallEncoding;
 import dev.inlay.peer.internal.MemberCredentials;
 import dev.inlay.peer.internal.RuleDirectory;
 import dev.inlay.placement.Placement;
 import dev.inlay.time.TimeSource;
 import java.util.Set;
 import java.util.function.Consumer;
+import java.util.function.Function;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 import reactor.core.publisher.Mono;
 
 /** What a runtime gets from a cluster instead of from the control plane: identity, placement and name resolution. Thread-safe. */
 public final class Cluster {
 
+    private static final Logger LOG = LoggerFactory.getLogger(Cluster.class);
+
+    private final String id = RandomIds.uuid();
+    private final AppIdentity app;
+    private final ClusterSettings settings;
     private final ComponentHandle<ClusterStore> store;
     private final ClusterIdentity identity;
     private final ClusterMember member;
     private final PeerCredentials credentials;
     private final Mono<Void> joined = Mono.defer(this::joinOnce).cache();
     private final Mono<Void> left = Mono.defer(this::leaveOnce).cache();
+
+    private volatile @Nullable Function<MailboxStore, Mailbox.Settings> mailboxSettings;
 
     /** Connects to nothing yet. */
     public Cluster(
@@ -34,11 +54,13 @@ public final class Cluster {
             String trustDomain,
             ComponentHandle<ClusterStore> store,
             TimeSource time) {
+        this.app = new AppIdentity(app.appId(), app.namespaceOrDefault());
+        this.settings = settings;
         this.store = store;
         // Leases and certificates end by clocks that a test does not control.
         this.identity = ClusterIdentity.of(app, trustDomain, settings.keys(), time.uncontrolled());
         this.member = new ClusterMember(
-                RandomIds.uuid(), app, settings.isClient(), joined, settings.lease(), 0, time.uncontrolled());
+                id, app, settings.isClient(), joined, settings.lease(), 0, time.uncontrolled());
         this.credentials = new MemberCredentials(identity.credentials(), member.admission());
         if (settings.keys() != null) {
             member.admission().useOwnKeys();
@@ -51,7 +73,65 @@ public final class Cluster {
     }
 
     private Mono<Void> joinOnce() {
-        return store.whenReady().flatMap(ready -> identity.start(ready).then(member.join(ready)));
+        return store.whenReady().flatMap(ready -> Mono.when(identity.start(ready), enableMailbox(ready)).then(member.join(ready)));
+    }
+
+    /** A member that has chosen the network needs no table: it uses the mailbox only with members that have made sure of one. */
+    private Mono<Void> enableMailbox(ClusterStore ready) {
+        MailboxStore table = ready.mailbox();
+        Function<MailboxStore, Mailbox.Settings> ofTable = mailboxSettings;
+        Calls calls = settings.calls();
+        if (table == null || ofTable == null) {
+            return calls == Calls.DATABASE
+                    ? Mono.error(new IllegalStateException("calls through the database need PostgreSQL or MySQL as the store of the cluster"))
+                    : Mono.empty();
+        }
+        Mono<Calls> possible = calls == Calls.NETWORK
+                ? Mono.just(calls)
+                : table.createTable().thenReturn(calls).onErrorResume(error -> calls == Calls.AUTO, error -> {
+                    LOG.warn(
+                            "Instances that cannot connect to each other cannot use the database instead, because the mailbox table is"
+                                    + " missing (cure: run Inlay's migration, or set inlay.cluster.calls=network): {}",
+                            ErrorMessages.of(error));
+                    return Mono.just(Calls.NETWORK);
+                });
+        return possible.doOnNext(chosen -> member.mailbox().enable(chosen, () -> ofTable.apply(table)))
+                .then();
+    }
+
+    /**
+     * Lets the calls of actors go through the database where the settings ask for that. Must precede {@link #join}.
+     *
+     * @param network makes all other calls
+     * @param local serves the calls that arrive through the database
+     */
+    public OutgoingActorCalls actorCalls(
+            OutgoingActorCalls network, Supplier<IncomingActorCalls> local, ActorCallEncoding encoding) {
+        mailboxSettings = table -> new Mailbox.Settings(
+                id,
+                table,
+                IncomingActorCalls.encoded(app, local, encoding),
+                encoding.maxMessageBytes(),
+                member.takeoverTime());
+        return new RoutedActorCalls(
+                app.appId(), member.mailbox(), network, OutgoingActorCalls.encoded(member.mailbox(), encoding));
+    }
+
+    /** What stands for the address of this instance if it needs no internal port; otherwise null. Follows {@link #join}. */
+    public @Nullable PeerAddress addressWithoutPort() {
+        if (settings.calls() != Calls.DATABASE) {
+            return null;
+        } else if (member.hasPeerWithoutMailbox()) {
+            LOG.info("This instance opens its internal port despite inlay.cluster.calls=database, because the application has a member of an"
+                    + " earlier release. After the next start, the port stays closed");
+            return null;
+        }
+        return PortlessAddress.of(id);
+    }
+
+    /** Refuses further calls through the database, and completes when those in progress have been answered. */
+    public Mono<Void> drainCalls() {
+        return Mono.defer(member.mailbox()::drain);
     }
 
     /** For the internal port and for calls of other members, after {@link #join}. */

@@ -44,6 +44,7 @@ final class ClusterMember implements Membership.Participant, MemberPlacement.Mem
     private final MemberContracts contracts;
     private final PeerProbes probes;
     private final MemberAdmission admission;
+    private final MemberMailbox mailbox;
     private final boolean isClient;
     private final ProcessName process = new ProcessName();
 
@@ -89,6 +90,7 @@ final class ClusterMember implements Membership.Participant, MemberPlacement.Mem
         this.contracts = new MemberContracts(membership, this.app);
         this.probes = new PeerProbes(address -> connect.apply(address), membership::refresh, lease, time);
         this.admission = new MemberAdmission(id, membership, lease.plus(EVICTION_DELAY), time);
+        this.mailbox = new MemberMailbox(this.app, membership, probes, time);
         this.isClient = isClient;
     }
 
@@ -110,6 +112,17 @@ final class ClusterMember implements Membership.Participant, MemberPlacement.Mem
 
     MemberAdmission admission() {
         return admission;
+    }
+
+    MemberMailbox mailbox() {
+        return mailbox;
+    }
+
+    /** Whether the application has a member that can call this instance only at a port. */
+    boolean hasPeerWithoutMailbox() {
+        return list.others()
+                .map(MemberList.Entry::description)
+                .anyMatch(other -> other.app().equals(app) && other.mailbox() == null);
     }
 
     /** Sets the listener for the moments at which the database may have lost writes. */
@@ -142,7 +155,7 @@ final class ClusterMember implements Membership.Participant, MemberPlacement.Mem
 
     /** Ends the remaining actors first, because others start them afterwards. */
     Mono<Void> leave() {
-        return placement.close().doFirst(probes::close).then(membership.leave());
+        return placement.close().doFirst(probes::close).then(Mono.defer(() -> mailbox.close(lease))).then(membership.leave());
     }
 
     ClusterStatus status() {
@@ -190,6 +203,7 @@ final class ClusterMember implements Membership.Participant, MemberPlacement.Mem
         PeerAddress address = placement.address();
         Set<String> types = address == null ? Set.of() : placement.hosted();
         assess(types);
+        mailbox.followProbes();
         Set<String> hosted = new HashSet<>(types);
         hosted.removeAll(reachability.withheld());
         return new MemberDescription(
@@ -202,7 +216,8 @@ final class ClusterMember implements Membership.Participant, MemberPlacement.Mem
                 isClient,
                 contracts.own(),
                 true,
-                address == null ? "" : instance.updateAndGet(first -> first.isEmpty() ? process.get() : first));
+                address == null ? "" : instance.updateAndGet(first -> first.isEmpty() ? process.get() : first),
+ mailbox.offer());
     }
 
     private void assess(Set<String> types) {
@@ -213,7 +228,7 @@ final class ClusterMember implements Membership.Participant, MemberPlacement.Mem
         }
         evidence = latest;
         Reachability previous = reachability;
-        Reachability next = Reachability.of(own, list.peers(app).toList(), types, latest.unreachable());
+        Reachability next = Reachability.of(own, list.peers(app).toList(), types, latest.unreachable(), mailbox.cure());
         reachability = next;
         if (!next.withheld().equals(previous.withheld())) {
             withheldListener.accept(next.withheld());
@@ -245,7 +260,8 @@ final class ClusterMember implements Membership.Participant, MemberPlacement.Mem
             rules.follow(next);
             contracts.follow(next);
             vacantTypes = next.vacantTypes(app, hosts);
-            probes.follow(next.peers(app).toList());
+            probes.follow(next.peers(app).toList(), mailbox.callsWith());
+            mailbox.follow(next);
             assess(placement.address() == null ? Set.of() : placement.hosted());
         }
         placement.follow(hosts, next.stillRunning(app));
@@ -285,7 +301,8 @@ final class ClusterMember implements Membership.Participant, MemberPlacement.Mem
             conflict = null;
         } else if (conflict == null) {
             conflict = "another instance has the address " + own + ", too, so calls reach the wrong one and actors fail"
-                    + " (cure: give each an inlay.host-address at which the others reach it)";
+                    + " (cure: give each an inlay.host-address at which the others reach it"
+ + mailbox.cure() + ")";
             LOG.error("In the cluster, {}", conflict);
         }
     }
@@ -311,6 +328,7 @@ final class ClusterMember implements Membership.Participant, MemberPlacement.Mem
     @Override
     public void rejoin() {
         admission.forget();
+        mailbox.rejoin();
         rejoinListener.run();
     }
 

@@ -1,9 +1,11 @@
 package dev.inlay.cluster.internal;
 
+import dev.inlay.cluster.internal.mailbox.MailboxStore;
 import dev.inlay.component.Component;
 import dev.inlay.component.ComponentCategory;
 import dev.inlay.job.internal.store.JobStore;
 import java.time.Instant;
+import org.jspecify.annotations.Nullable;
 import reactor.core.publisher.Mono;
 
 /** The database through which instances form a cluster. */
@@ -30,4 +32,9 @@ public interface ClusterStore extends Component, MemberStore {
      * lease.
      */
     JobStore jobs(String namespace, String appId);
+
+    /** The table through which members call each other; null if this kind of store has none. Connects to nothing. */
+    default @Nullable MailboxStore mailbox() {
+        return null;
+    }
 }

@@ -29,6 +29,7 @@ import org.jspecify.annotations.Nullable;
  * @param contract the fingerprints of what it stores and handles; empty also for a release that does not announce them
  * @param sendsId whether its calls have its id; false for a release whose calls do not
  * @param instance its name in the history of jobs; empty while its port is not open, and for a release that does not tell
+ * @param mailbox null on a store without one, and for a release without one
  */
 record MemberDescription(
         AppIdentity app,
@@ -40,7 +41,8 @@ record MemberDescription(
         boolean isClient,
         Set<String> contract,
         boolean sendsId,
-        String instance) {
+        String instance,
+        @Nullable MailboxOffer mailbox) {
 
     /**
      * What a member contributes to the {@link HostElection}.
@@ -103,6 +105,9 @@ record MemberDescription(
         if (!instance.isEmpty()) {
             fields.put("instance", instance);
         }
+        if (mailbox != null) {
+            fields.put("mailbox", mailbox.toDocument());
+        }
         return new String(JsonCodec.standard().encode(fields), StandardCharsets.UTF_8);
     }
 
@@ -124,7 +129,8 @@ record MemberDescription(
                     Boolean.TRUE.equals(fields.get("client")),
                     fields.get("contract") instanceof List<?> contract ? strings(contract) : Set.of(),
                     Boolean.TRUE.equals(fields.get("sendsId")),
-                    fields.get("instance") instanceof String instance ? instance : "");
+                    fields.get("instance") instanceof String instance ? instance : "",
+ MailboxOffer.of(fields.get("mailbox")));
         }
         throw new IllegalArgumentException("the description of a member of the cluster cannot be read");
     }

@@ -1,6 +1,8 @@
 package dev.inlay.cluster.internal;
 
 import dev.inlay.component.AppIdentity;
+import dev.inlay.error.InlayException;
+import dev.inlay.error.InvokeError;
 import dev.inlay.peer.NameResolver;
 import dev.inlay.peer.PeerAddress;
 import dev.inlay.time.TimeSource;
@@ -72,13 +74,21 @@ final class MemberResolver implements NameResolver {
     @Override
     public Mono<List<PeerAddress>> resolve(String appId, String namespace) {
         return joined.then(Mono.fromSupplier(() -> {
-            AppIdentity app = new AppIdentity(appId, namespace.isEmpty() ? AppIdentity.DEFAULT_NAMESPACE : namespace);
-            List<PeerAddress> all = instances.getOrDefault(app, List.of());
+            List<PeerAddress> all = instancesOf(appId, namespace);
             if (all.isEmpty()) {
                 membership.refresh();
             }
-            return unreachable.isEmpty() ? all : reachable(all);
+            List<PeerAddress> ports = all.stream().filter(address -> !PortlessAddress.is(address)).toList();
+            if (ports.isEmpty() && !all.isEmpty()) {
+                throw InlayException.of(InvokeError.FAILED, appId, PortlessAddress.explain(appId, "service invocation"));
+            }
+            return unreachable.isEmpty() ? ports : reachable(ports);
         }));
+    }
+
+    private List<PeerAddress> instancesOf(String appId, String namespace) {
+        AppIdentity app = new AppIdentity(appId, namespace.isEmpty() ? AppIdentity.DEFAULT_NAMESPACE : namespace);
+        return instances.getOrDefault(app, List.of());
     }
 
     private List<PeerAddress> reachable(List<PeerAddress> all) {
@@ -103,5 +113,12 @@ final class MemberResolver implements NameResolver {
     @Override
     public String describe() {
         return "the member list of the cluster";
+    }
+
+    /** An error about a listed application is one about the connection, which surprises where actors work without one. */
+    @Override
+    public String describe(String appId, String namespace) {
+        return describe()
+                + (instancesOf(appId, namespace).isEmpty() ? "" : "; service invocation needs a network between the instances");
     }
 }

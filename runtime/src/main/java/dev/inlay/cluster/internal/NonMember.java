@@ -58,7 +58,7 @@ public final class NonMember {
             Duration gracePeriod,
             TimeSource time) {
         this.cluster = new Cluster(
-                new ClusterSettings(settings.store(), settings.lease(), settings.keys(), true),
+                new ClusterSettings(settings.store(), settings.lease(), settings.keys(), true, settings.calls()),
                 app,
                 trustDomain,
                 store,

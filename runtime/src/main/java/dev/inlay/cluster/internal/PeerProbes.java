@@ -1,5 +1,6 @@
 package dev.inlay.cluster.internal;
 
+import dev.inlay.cluster.ClusterSettings.Calls;
 import dev.inlay.cluster.internal.MemberDescription.Candidacy;
 import dev.inlay.cluster.internal.MemberList.Entry;
 import dev.inlay.error.ErrorMessages;
@@ -18,6 +19,7 @@ import org.jspecify.annotations.Nullable;
 import reactor.core.Disposable;
 import reactor.core.Disposables;
 import reactor.core.publisher.Mono;
+import reactor.core.publisher.Sinks;
 
 /** Finds out which {@linkplain MemberList#peers peers} this instance can connect to. Thread-safe. */
 final class PeerProbes {
@@ -40,7 +42,20 @@ final class PeerProbes {
     private Set<String> reached = Set.of();
     private boolean isClosed;
 
+    /** Whether a connection to a member is worth an attempt. */
+    enum State {
+        /** It is no peer, or is not called over the network. */
+        UNPROBED,
+        PENDING,
+        /** Also for a while after the last success, because the member may have crashed. */
+        CONNECTED,
+        FAILING
+    }
+
     private static final class Peer {
+        final Sinks.Empty<Void> firstResult = Sinks.empty();
+        Calls calls = Calls.NETWORK;
+        boolean wasReached;
         final Disposable.Swap attempts = Disposables.swap();
         boolean isWaiting;
         boolean isConnectable;
@@ -59,26 +74,35 @@ final class PeerProbes {
         this.time = time;
     }
 
-    synchronized void follow(List<Entry> members) {
+    /** @param calls how each member is called. One with a mailbox counts as reachable in any case */
+    synchronized void follow(List<Entry> members, Function<Entry, Calls> calls) {
         Map<String, Peer> previous = new HashMap<>(peers);
         peers.clear();
         for (Entry member : isClosed ? List.<Entry>of() : members) {
             Peer known = previous.remove(member.id());
             Peer peer = known == null
-                    ? start(Objects.requireNonNull(member.description().address()))
+                    ? start(Objects.requireNonNull(member.description().address()), calls.apply(member))
                     : known;
             peer.isWaiting = !member.description().withheld().isEmpty();
             peers.put(member.id(), peer);
         }
-        previous.values().forEach(gone -> gone.attempts.dispose());
+        for (Peer gone : previous.values()) {
+            gone.attempts.dispose();
+            gone.firstResult.tryEmitEmpty();
+        }
     }
 
-    private Peer start(PeerAddress address) {
+    private Peer start(PeerAddress address, Calls calls) {
         Peer peer = new Peer();
+        peer.calls = calls;
+        if (calls == Calls.DATABASE) {
+            return peer;
+        }
         peer.attempts.update(Mono.defer(() -> connect.apply(address))
                 .doOnSuccess(done -> succeeded(peer))
                 .doOnError(error -> failed(peer, error))
                 .onErrorComplete()
+                .doOnSuccess(done -> peer.firstResult.tryEmitEmpty())
                 .then(Mono.defer(() -> Mono.delay(interval(), time.detachedScheduler())))
                 .repeat()
                 .subscribe());
@@ -92,6 +116,7 @@ final class PeerProbes {
     private synchronized void succeeded(Peer peer) {
         if (!peer.isConnectable) {
             peer.isConnectable = true;
+            peer.wasReached = true;
             peer.failures = 0;
             peer.reason = null;
             changed.run();
@@ -112,10 +137,35 @@ final class PeerProbes {
     }
 
     /** The reason for each peer that cannot be reached, by its id. */
-    synchronized Map<String, String> unreachable() {
+    Map<String, String> unreachable() {
+        return reasons(Calls.NETWORK);
+    }
+
+    /** The same for the peers that are called through the database instead. */
+    Map<String, String> bypassed() {
+        return reasons(Calls.AUTO);
+    }
+
+    synchronized State state(String id) {
+        Peer peer = peers.get(id);
+        if (peer == null || peer.calls == Calls.DATABASE) {
+            return State.UNPROBED;
+        } else if (peer.wasReached) {
+            return peer.reason == null ? State.CONNECTED : State.FAILING;
+        }
+        return peer.failures == 0 ? State.PENDING : State.FAILING;
+    }
+
+    /** Completes on any thread when the state of a member is no longer {@link State#PENDING}. */
+    synchronized Mono<Void> firstResult(String id) {
+        Peer peer = peers.get(id);
+        return peer == null ? Mono.empty() : peer.firstResult.asMono();
+    }
+
+    private synchronized Map<String, String> reasons(Calls calls) {
         Map<String, String> reasons = new HashMap<>();
         peers.forEach((id, peer) -> {
-            if (peer.reason != null) {
+            if (peer.reason != null && peer.calls == calls) {
                 reasons.put(id, peer.reason);
             }
         });
@@ -126,7 +176,8 @@ final class PeerProbes {
     synchronized Candidacy candidacy(Set<String> withheld) {
         Set<String> unreachable = unreachable().keySet();
         Set<String> needed = peers.entrySet().stream()
-                .filter(peer -> peer.getValue().isWaiting && peer.getValue().isConnectable)
+                .filter(peer -> peer.getValue().isWaiting
+ && (peer.getValue().isConnectable || peer.getValue().calls != Calls.NETWORK))
                 .map(Map.Entry::getKey)
                 .collect(Collectors.toSet());
         if (!reached.containsAll(needed) || !Collections.disjoint(reached, unreachable)) {
@@ -137,6 +188,6 @@ final class PeerProbes {
 
     synchronized void close() {
         isClosed = true;
-        follow(List.of());
+        follow(List.of(), member -> Calls.NETWORK);
     }
 }

@@ -30,8 +30,9 @@ record Reachability(
     /**
      * @param types those that this instance could host
      * @param unreachable as {@link PeerProbes#unreachable}
+     * @param otherCure follows the cure of the network
      */
-    static Reachability of(Entry self, List<Entry> peers, Set<String> types, Map<String, String> unreachable) {
+    static Reachability of(Entry self, List<Entry> peers, Set<String> types, Map<String, String> unreachable, String otherCure) {
         Set<String> withheld = new HashSet<>();
         Set<String> excluded = new HashSet<>();
         for (String type : types) {
@@ -49,11 +50,11 @@ record Reachability(
                 .flatMap(peer -> peer.description().actorTypes().stream())
                 .collect(Collectors.toSet());
         return new Reachability(
-                withheld, excluded, unreachableTypes, warning(self, peers, unreachable, !excluded.isEmpty()));
+                withheld, excluded, unreachableTypes, warning(self, peers, unreachable, !excluded.isEmpty(), otherCure));
     }
 
     private static @Nullable String warning(
-            Entry self, List<Entry> peers, Map<String, String> unreachable, boolean isExcluded) {
+            Entry self, List<Entry> peers, Map<String, String> unreachable, boolean isExcluded, String otherCure) {
         List<String> accusers = new ArrayList<>();
         List<String> hosts = new ArrayList<>();
         List<String> others = new ArrayList<>();
@@ -83,7 +84,7 @@ record Reachability(
                 ? null
                 : (isExcluded ? "this instance gets no actors or workflows: " : "") + String.join("; ", facts)
                         + " (cure: give each instance an inlay.host-address at which the others reach it, and open"
-                        + " inlay.internal-grpc-port between them)";
+                        + " inlay.internal-grpc-port between them" + otherCure + ")";
     }
 
     private static String some(List<String> names) {

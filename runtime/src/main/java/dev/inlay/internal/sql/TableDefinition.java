@@ -12,7 +12,7 @@ public record TableDefinition(String name, List<String> columns) {
 
     /** Inlay's own statements nest parentheses only once. */
     private static final Pattern CREATE =
-            Pattern.compile("(?i)create table (?:if not exists )?(\\S+) \\(((?:[^()]++|\\([^()]*\\))*)\\)");
+            Pattern.compile("(?i)create (?:unlogged )?table (?:if not exists )?(\\S+) \\(((?:[^()]++|\\([^()]*\\))*)\\)");
 
     private static final Pattern COLUMN = Pattern.compile("(?i)(?:^|,)\\s*(?!primary key|unique\\b|index\\b)(\\w+)");
 

@@ -36,7 +36,8 @@ final class MySqlClusterStoreFactory implements ComponentFactory {
         return new SqlClusterStore(
                 server,
                 server.database(),
-                server.reserve(),
+                server.reserve("lease"),
+server.reserve("mailbox"),
                 members,
                 context.time().uncontrolled());
     }

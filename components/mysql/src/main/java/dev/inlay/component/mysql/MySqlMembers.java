@@ -2,6 +2,7 @@ package dev.inlay.component.mysql;
 
 import dev.inlay.cluster.internal.MemberStore.Acknowledgement;
 import dev.inlay.cluster.internal.MemberStore.Renewal;
+import dev.inlay.cluster.internal.sql.MailboxStatements;
 import dev.inlay.cluster.internal.sql.MemberStatements;
 import dev.inlay.internal.sql.MySqlKeys;
 import dev.inlay.internal.sql.MySqlProbes;
@@ -26,6 +27,11 @@ record MySqlMembers(String prefix) implements MemberStatements {
     @Override
     public SqlProduct product() {
         return SqlProduct.MYSQL;
+    }
+
+    @Override
+    public MailboxStatements mailbox() {
+        return new MySqlMailbox(prefix + "mailbox");
     }
 
     /** Add steps at the end, and never change one that was released. */

@@ -48,8 +48,8 @@ final class ServerAccess implements SqlServer {
     }
 
     /** The same on one more connection, which no other work can occupy. The caller closes its pool. */
-    Database reserve() {
-        ConnectionPool reserved = new ConnectionPool("inlay-mysql-lease", share.context(), 1, Duration.ZERO, time);
+    Database reserve(String purpose) {
+        ConnectionPool reserved = new ConnectionPool("inlay-mysql-" + purpose, share.context(), 1, Duration.ZERO, time);
         return new Database(reserved, database.setup(), database.timeout());
     }
 

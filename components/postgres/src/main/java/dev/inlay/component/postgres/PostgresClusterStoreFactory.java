@@ -47,7 +47,8 @@ public final class PostgresClusterStoreFactory implements ComponentFactory {
         return new SqlClusterStore(
                 server,
                 server.database(PostgresMembers.SETTINGS),
-                server.reserve(PostgresMembers.SETTINGS),
+                server.reserve("lease", PostgresMembers.SETTINGS),
+server.reserve("mailbox", PostgresMembers.SETTINGS),
                 new PostgresMembers(prefix),
                 context.time().uncontrolled());
     }

@@ -2,6 +2,7 @@ package dev.inlay.component.postgres;
 
 import dev.inlay.cluster.internal.MemberStore.Acknowledgement;
 import dev.inlay.cluster.internal.MemberStore.Renewal;
+import dev.inlay.cluster.internal.sql.MailboxStatements;
 import dev.inlay.cluster.internal.sql.MemberStatements;
 import dev.inlay.internal.sql.Session;
 import dev.inlay.internal.sql.SqlFormat;
@@ -72,6 +73,11 @@ record PostgresMembers(String prefix) implements MemberStatements {
     @Override
     public SqlProduct product() {
         return SqlProduct.POSTGRESQL;
+    }
+
+    @Override
+    public MailboxStatements mailbox() {
+        return new PostgresMailbox(prefix + "mailbox");
     }
 
     /** Add steps at the end, and never change one that was released. */

@@ -72,9 +72,9 @@ final class Server implements SqlServer {
     }
 
     /** The same on one more connection, which no other work can occupy. The caller closes its pool. */
-    Database reserve(Map<String, String> settings) {
+    Database reserve(String purpose, Map<String, String> settings) {
         ConnectionPool reserved = new ConnectionPool(
-                "inlay-postgres-lease",
+                "inlay-postgres-" + purpose,
                 new PostgresProcessLimit(share.context().connector(), 1, timeout, time),
                 1,
                 Duration.ZERO,

@@ -14,9 +14,11 @@ import dev.inlay.component.redis.RedisConnectionSettings;
 import dev.inlay.internal.sql.SqlProduct;
 import dev.inlay.spring.InlayProperties;
 import dev.inlay.spring.InlayProperties.Cluster.Store;
+import dev.inlay.spring.internal.VersionedDefaults;
 import dev.inlay.state.internal.InProcessStores;
 import java.time.Duration;
 import java.util.List;
+import java.util.Locale;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.springframework.boot.context.properties.source.InvalidConfigurationPropertyValueException;
@@ -29,6 +31,8 @@ final class ClusterConfigurer {
 
     /** A shorter lease would end in an ordinary pause of the garbage collector or the database. */
     private static final Duration MIN_LEASE = Duration.ofSeconds(1);
+
+    private static final String CALLS = "inlay.cluster.calls";
 
     private static final List<String> SERVER_FIELDS = List.of("connectionString", "url", "host", "hostaddr");
 
@@ -77,9 +81,24 @@ final class ClusterConfigurer {
                 ? BundleKeys.of(
                         bundle, context.getBeanProvider(SslBundles.class).getIfAvailable())
                 : null;
-        builder.cluster(new ClusterSettings(cluster, settings.lease(), keys, mapper.isClusterClient()))
+        builder.cluster(new ClusterSettings(cluster, settings.lease(), keys, mapper.isClusterClient(), calls()))
                 .leaveCluster(!mapper.isClusterMember());
         components.defaults().forEach(builder::defaultComponent);
+    }
+
+    private ClusterSettings.Calls calls() {
+        ClusterSettings.Calls calls = ClusterSettings.Calls.valueOf(properties.cluster().calls().name());
+        if (components.store() != Store.REDIS || calls == ClusterSettings.Calls.NETWORK) {
+            return calls;
+        }
+        if (VersionedDefaults.isExplicit(context.getEnvironment(), CALLS)) {
+            throw new InvalidConfigurationPropertyValueException(
+                    CALLS,
+                    calls.name().toLowerCase(Locale.ROOT),
+                    "Calls cannot go through Redis, so its instances need a network between them. Remove this property, or set"
+                            + " inlay.cluster.store to postgresql or mysql.");
+        }
+        return ClusterSettings.Calls.NETWORK;
     }
 
     private void checkPostgres(boolean hasLibrary) {

@@ -42,6 +42,7 @@ public final class VersionedDefaults implements ConfigurationPropertiesBindHandl
             new Change(2, "inlay.background.keep-alive", "true"),
             new Change(2, "inlay.background.spring-advice", "true"),
             new Change(2, "inlay.background.strict", "true"),
+            new Change(3, "inlay.cluster.calls", "auto"),
             new Change(3, "inlay.contract.strict", "true"),
             new Change(3, "inlay.jobs.failed-retention", "forever"),
             new Change(3, "inlay.jobs.history.arguments", "true"),

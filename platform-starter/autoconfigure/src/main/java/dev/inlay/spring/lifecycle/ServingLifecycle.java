@@ -4,6 +4,8 @@ import dev.inlay.InlayRuntime;
 import dev.inlay.annotation.InternalApi;
 import dev.inlay.app.AppChannel;
 import dev.inlay.app.AppHealth;
+import dev.inlay.cluster.internal.PortlessAddress;
+import dev.inlay.peer.PeerAddress;
 import dev.inlay.time.TimeSource;
 import java.time.Duration;
 import org.jspecify.annotations.Nullable;
@@ -75,12 +77,13 @@ public final class ServingLifecycle implements RunningLifecycle, ApplicationList
         runtime.serve(channel)
                 .then(runtime.startInbound(AppHealth.alwaysHealthy()))
                 .block();
-        if (runtime.internalAddress() == null) {
+        PeerAddress address = runtime.internalAddress();
+        if (address == null) {
             LOG.info(
                     "This instance of '{}' is a client: other instances run its actors and its background work",
                     runtime.app().appId());
-        } else {
-            LOG.info("Serving calls of app id '{}' on {}", runtime.app().appId(), runtime.internalAddress());
+        } else if (!PortlessAddress.is(address)) {
+            LOG.info("Serving calls of app id '{}' on {}", runtime.app().appId(), address);
         }
         LOG.debug(
                 "The main thread waited {} ms for serving",

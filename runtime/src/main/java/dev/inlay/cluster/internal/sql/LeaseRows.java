@@ -58,6 +58,12 @@ final class LeaseRows {
         return next.renewal();
     }
 
+    /** Whether the database has all writes since the member's last renewal. */
+    boolean hasLostNothing(Session session, String id) throws SQLException {
+        Renewed last = latest.get(id);
+        return last != null && continues(last, statements.serverOf(session, id, last.expiry()));
+    }
+
     private boolean continues(Renewed last, @Nullable String server) {
         return server != null && statements.isSameRun(last.server(), server);
     }

@@ -22,6 +22,8 @@ public interface MemberStatements {
 
     SqlFormat format();
 
+    MailboxStatements mailbox();
+
     /** Whether the database can store all characters. */
     boolean hasUnicode(Session session) throws SQLException;
 

@@ -1,6 +1,7 @@
 package dev.inlay.cluster.internal.sql;
 
 import dev.inlay.cluster.internal.ClusterStore;
+import dev.inlay.cluster.internal.mailbox.MailboxStore;
 import dev.inlay.internal.sql.Database;
 import dev.inlay.internal.sql.SqlServer;
 import dev.inlay.job.internal.sql.JobScope;
@@ -34,6 +35,7 @@ public final class SqlClusterStore implements ClusterStore {
     private final SqlServer server;
     private final Database database;
     private final Database renewals;
+    private final Database calls;
     private final MemberStatements statements;
     private final LeaseRows leases;
     private final TimeSource time;
@@ -45,12 +47,14 @@ public final class SqlClusterStore implements ClusterStore {
      *     its rows locked, and with them those who take over its work
      * @param renewals one more connection for leases and the member list, which so never wait behind other work. A member does one of
      *     these operations at a time. This store closes it
+     * @param calls one more for the mailbox, which is opened at its first use. This store closes it
      */
     public SqlClusterStore(
-            SqlServer server, Database database, Database renewals, MemberStatements statements, TimeSource time) {
+            SqlServer server, Database database, Database renewals, Database calls, MemberStatements statements, TimeSource time) {
         this.server = server;
         this.database = database;
         this.renewals = renewals;
+        this.calls = calls;
         this.statements = statements;
         this.leases = new LeaseRows(statements);
         this.time = time;
@@ -152,6 +156,11 @@ public final class SqlClusterStore implements ClusterStore {
     }
 
     @Override
+    public MailboxStore mailbox() {
+        return new SqlMailboxStore(server, calls, statements.mailbox(), statements.prefix(), leases);
+    }
+
+    @Override
     public Mono<Void> ping() {
         return server.ping();
     }
@@ -166,6 +175,6 @@ public final class SqlClusterStore implements ClusterStore {
         return Mono.defer(
                         () -> Mono.when(stores.stream().map(SqlJobStore::drain).toList()))
                 .timeout(DRAIN_TIMEOUT, Mono.empty(), time.scheduler())
-                .then(Mono.when(server.close(), renewals.pool().close()));
+                .then(Mono.when(server.close(), renewals.pool().close(), calls.pool().close()));
     }
 }

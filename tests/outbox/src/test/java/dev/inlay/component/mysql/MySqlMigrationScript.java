@@ -30,6 +30,7 @@ public final class MySqlMigrationScript {
                 Stream.of(
                         new WorkflowTables(state.table(), WorkflowTables.Dialect.MYSQL).format(),
                         new MySqlMembers("inlay_cluster_").format(),
+                        new MySqlMembers("inlay_cluster_").mailbox().format(),
                         new MessageSchema("inlay_").format(),
                         new MySqlLocks("inlay_locks").format()),
                 ofStarter.stream());

@@ -72,6 +72,7 @@ public final class MigrationScript {
     public static String of(List<SqlFormat> ofStarter, List<Setting> settings) {
         List<SqlFormat> formats = new ArrayList<>(List.of(
                 new PostgresMembers("inlay_cluster_").format(),
+                new PostgresMembers("inlay_cluster_").mailbox().format(),
                 Schema.withPrefix("inlay_").format(),
                 new PostgresLocks("inlay_locks").format()));
         formats.addAll(ofStarter);

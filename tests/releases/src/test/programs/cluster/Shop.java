@@ -1,5 +1,6 @@
 package shop;
 
+import dev.inlay.InlayRuntime;
 import dev.inlay.actor.Actor;
 import dev.inlay.actor.ActorClient;
 import dev.inlay.actor.ActorState;
@@ -143,6 +144,7 @@ public class Shop {
                     throw new IllegalStateException(e);
                 }
             }));
+            System.out.println("> port " + (context.getBean(InlayRuntime.class).internalAddress().port() != 0));
             for (int round = 0; !stop.await(10, TimeUnit.MILLISECONDS); round++) {
                 try {
                     order(context, "counter" + round % 20);

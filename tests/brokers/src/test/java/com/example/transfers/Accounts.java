@@ -3,6 +3,7 @@ package com.example.transfers;
 import dev.inlay.workflow.Activities;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.locks.LockSupport;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.jdbc.support.GeneratedKeyHolder;
@@ -16,6 +17,7 @@ import org.springframework.transaction.support.TransactionSynchronizationManager
 class Accounts {
 
     private final JdbcClient database;
+    private final AtomicBoolean hasBooked = new AtomicBoolean();
 
     Accounts(JdbcClient database) {
         this.database = database;
@@ -40,6 +42,9 @@ class Accounts {
     }
 
     private long book(int transfer, int account, int amount) {
+        if (!hasBooked.getAndSet(true)) {
+            System.out.println(TransferService.BOOKED);
+        }
         TransactionSynchronizationManager.registerSynchronization(new TransactionSynchronization() {
             @Override
             public void beforeCommit(boolean readOnly) {

@@ -26,6 +26,7 @@ public class TransferService {
     public static final String AFTER_COMMIT = "after-commit";
 
     public static final String HELD = "An activity is held";
+    public static final String BOOKED = "This instance runs activities";
     public static final String READY = "Taking transfers";
 
     private static final int STARTS_PER_ROLLBACK = 10;

@@ -77,6 +77,33 @@ class RollingUpgradeTests {
         }
     }
 
+    /** The first deployment opens ports for the release, the second closes them, and the third opens them again. */
+    @Test
+    void noCallFailsWhileDeploymentsTurnTheCallsThroughTheDatabaseOnAndOff() throws IOException, URISyntaxException {
+        try (EmbeddedPostgres server = EmbeddedPostgres.builder()
+                .setPGStartupWait(Duration.ofMinutes(1))
+                .start()) {
+            addJdbc();
+            String[] store = {
+                "--inlay.cluster.store=postgresql", "--spring.datasource.url=" + server.getJdbcUrl("postgres", "postgres")
+            };
+            startRelease(store);
+
+            deploy(with(store, "--inlay.cluster.calls=database"));
+            assertThat(started).allMatch(RollingUpgradeTests::hasOpenedPort);
+            deploy(with(store, "--inlay.cluster.calls=database"));
+            assertThat(running()).noneMatch(RollingUpgradeTests::hasOpenedPort);
+            deploy(store);
+            assertThat(running()).allMatch(RollingUpgradeTests::hasOpenedPort);
+
+            stopAndCheckAllWork();
+        }
+    }
+
+    private static boolean hasOpenedPort(ChildProcess instance) {
+        return printed(instance, "port").equals(List.of("true"));
+    }
+
     private void addJdbc() throws URISyntaxException {
         for (Class<?> library : List.of(HikariDataSource.class, JdbcTemplate.class, TransactionManager.class)) {
             ownLibraries.add(Path.of(
@@ -95,20 +122,35 @@ class RollingUpgradeTests {
     }
 
     private void upgrade(String... store) throws IOException {
+        startRelease(store);
+        deploy(store);
+        stopAndCheckAllWork();
+        rollBackWithABacklog(Release.newest().repository(), store);
+    }
+
+    private void startRelease(String... store) throws IOException {
         Repository release = Release.newest().repository();
         Application.compile(
                 Release.PROGRAMS.resolve("cluster"), release.dependencies(STARTER), folder.resolve("classes"));
         for (int i = 0; i < INSTANCES; i++) {
             start(release, store);
         }
+    }
 
-        for (ChildProcess old : List.copyOf(started)) {
+    private List<ChildProcess> running() {
+        return List.copyOf(started.subList(started.size() - INSTANCES, started.size()));
+    }
+
+    private void deploy(String... store) throws IOException {
+        for (ChildProcess old : running()) {
             // With a strict contract, work that an instance does not understand would wait.
             start(Repository.current(), with(store, "--inlay.contract.strict=true"));
             old.close();
             assertThat(printed(old, "stopped")).as("a graceful stop").hasSize(1);
         }
+    }
 
+    private void stopAndCheckAllWork() {
         ChildProcess last = started.get(started.size() - 1);
         List<String> acknowledged = printed("ordered");
         List<String> billed = printed("billed");
@@ -129,8 +171,6 @@ class RollingUpgradeTests {
                         .as("the results of %s, with no call lost or doubled", counter)
                         .isEqualTo(
                                 IntStream.rangeClosed(1, counts.size()).boxed().toList()));
-
-        rollBackWithABacklog(release, store);
     }
 
     /** The jobs wait in the queue of their method, where the release must find them. */

@@ -93,7 +93,12 @@ public abstract class ClusterStoreKit implements ComponentRules {
         return stores.get(1);
     }
 
-    private ClusterStore either(int number) {
+    /** The name of the cluster of this test. */
+    protected final String cluster() {
+        return cluster;
+    }
+
+    final ClusterStore either(int number) {
         return stores.get(number % 2);
     }
 

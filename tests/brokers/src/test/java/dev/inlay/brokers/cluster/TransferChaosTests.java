@@ -4,8 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import com.example.transfers.TransferService;
+import dev.inlay.testkit.postgres.PgBouncer;
 import dev.inlay.testkit.process.ChildProcess;
 import java.io.IOException;
+import java.net.InetAddress;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -16,6 +18,7 @@ import java.util.Map;
 import java.util.Random;
 import org.awaitility.core.ConditionFactory;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -49,6 +52,8 @@ class TransferChaosTests {
     private final List<Instance> all = new ArrayList<>();
     private final List<Instance> running = new ArrayList<>();
     private final long[] balances = new long[ACCOUNTS];
+    private final List<String> properties = new ArrayList<>();
+    private boolean hasNetwork = true;
     private int transfers;
 
     private ChaosDatabase server;
@@ -81,6 +86,45 @@ class TransferChaosTests {
     @EnumSource
     void everyBalanceIsExactAfterKills(ChaosDatabase.Kind kind) throws Exception {
         server = kind.start(folder);
+        properties.addAll(server.properties());
+        transferAndKill();
+    }
+
+    @Test
+    void soItIsBehindPgBouncerWhenTheInstancesFindThatTheyCannotConnect() throws Exception {
+        server = ChaosDatabase.Kind.POSTGRESQL.start(folder);
+        try (PgBouncer pooler = new PgBouncer(server.port(), "transaction", 40, folder)) {
+            properties.addAll(server.propertiesAt(pooler.port()));
+            properties.add("--spring.datasource.hikari.data-source-properties.prepareThreshold=0");
+            properties.add("--inlay.defaults=3");
+            transferWithoutNetwork();
+        }
+    }
+
+    @Test
+    void soItIsOnMySqlWithoutPorts() throws Exception {
+        server = ChaosDatabase.Kind.MYSQL.start(folder);
+        properties.addAll(server.properties());
+        properties.add("--inlay.cluster.calls=database");
+        transferWithoutNetwork();
+    }
+
+    private void transferWithoutNetwork() throws Exception {
+        hasNetwork = false;
+        transferAndKill();
+
+        // The others were held in an activity when they were killed.
+        patiently().until(() -> {
+            order();
+            return running.stream().allMatch(each -> each.hasPrinted(TransferService.BOOKED));
+        });
+        assertThat(all).allSatisfy(instance -> assertThat(instance.process().lines())
+                .noneMatch(line -> line.contains("gets no actors or workflows"))
+                .filteredOn(line -> line.contains("through the database. Service invocation"))
+                .hasSizeLessThanOrEqualTo(1));
+    }
+
+    private void transferAndKill() throws Exception {
         connection = new SingleConnectionDataSource(server.jdbcUrl(), true);
         database = new JdbcTemplate(connection);
         createTables();
@@ -138,19 +182,29 @@ class TransferChaosTests {
 
     private void launch() throws IOException {
         Path home = Files.createTempDirectory(folder, "instance");
+        String name = "instance" + all.size() + ".localhost";
+        List<String> jvm = new ArrayList<>(JVM);
+        if (!hasNetwork) {
+            jvm.add("-Djdk.net.hosts.file=" + Files.writeString(home.resolve("hosts"), hostsFor(name)));
+        }
         List<String> command = new ArrayList<>(ChildProcess.javaCommand(
-                JVM,
+                jvm,
                 TransferService.class,
                 "--spring.application.name=transfers",
                 "--inlay.isolated=false",
                 "--inlay.workflows.compact-history=true",
                 "--inlay.cluster.init-timeout=3m",
-                "--inlay.host-address=127.0.0.1"));
-        command.addAll(server.properties());
+                "--inlay.host-address=" + (hasNetwork ? "127.0.0.1" : name)));
+        command.addAll(properties);
         Instance instance =
                 new Instance(ChildProcess.start(command, Map.of("HOME", home.toString()), home.resolve("log")), home);
         all.add(instance);
         running.add(instance);
+    }
+
+    /** An instance knows only its own name, so it finds no other instance. */
+    private static String hostsFor(String name) throws IOException {
+        return "127.0.0.1 localhost " + InetAddress.getLocalHost().getHostName() + " " + name + "\n";
     }
 
     /** Leaves one that is ready, while the replacement of the last victim may still be starting. */

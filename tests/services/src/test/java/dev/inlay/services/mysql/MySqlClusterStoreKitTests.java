@@ -1,11 +1,21 @@
 package dev.inlay.services.mysql;
 
+import static dev.inlay.testkit.component.Calls.await;
+import static dev.inlay.testkit.component.Calls.result;
+import static org.assertj.core.api.Assertions.assertThat;
+
 import dev.inlay.cluster.internal.ClusterStore;
-import dev.inlay.testkit.cluster.internal.ClusterStoreKit;
+import dev.inlay.cluster.internal.mailbox.MailboxStore;
+import dev.inlay.testkit.cluster.internal.SqlClusterStoreKit;
 import dev.inlay.testkit.internal.server.MySqlServer;
 import dev.inlay.testkit.internal.server.MySqlServer.Vendor;
 import dev.inlay.time.TimeSource;
+import java.sql.Connection;
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.sql.Statement;
 import org.junit.jupiter.api.Nested;
+import org.junit.jupiter.api.Test;
 
 /** The store keeps what every store of a cluster promises. Each server gets the driver of its vendor. */
 class MySqlClusterStoreKitTests {
@@ -24,7 +34,7 @@ class MySqlClusterStoreKitTests {
         }
     }
 
-    abstract static class OnServer extends ClusterStoreKit {
+    abstract static class OnServer extends SqlClusterStoreKit {
 
         private final MySqlServer server;
         private final String database;
@@ -46,6 +56,39 @@ class MySqlClusterStoreKitTests {
         protected void loseMembers(String name) {
             server.execute("TRUNCATE " + database + "." + name + "cluster_members");
             server.execute("TRUNCATE " + database + "." + name + "cluster_list");
+        }
+
+        @Test
+        void besideALongTransactionAPollOfTheMailboxReadsNoDeletedRows() throws SQLException {
+            MailboxStore table = mailbox(0);
+            try (Connection backup = server.connect();
+                    Statement statement = backup.createStatement()) {
+                statement.execute("SET TRANSACTION ISOLATION LEVEL REPEATABLE READ");
+                statement.execute("START TRANSACTION WITH CONSISTENT SNAPSHOT");
+                for (int round = 0; round < 30; round++) {
+                    await(table.insert(rows(keys(round * 100, 100), 2000)));
+                    await(table.delete(keys(round * 100, 100)));
+                }
+
+                // The counter is that of the whole server.
+                long fewest = Long.MAX_VALUE;
+                for (int poll = 0; poll < 10; poll++) {
+                    long before = pagesRead();
+                    assertThat(result(table.read(keys(3000, 4)))).isEmpty();
+                    fewest = Math.min(fewest, pagesRead() - before);
+                }
+
+                assertThat(fewest).as("of about 400 pages").isLessThan(50);
+            }
+        }
+
+        private long pagesRead() throws SQLException {
+            try (Connection connection = server.connect();
+                    Statement statement = connection.createStatement();
+                    ResultSet status = statement.executeQuery("SHOW GLOBAL STATUS LIKE 'Innodb_buffer_pool_read_requests'")) {
+                status.next();
+                return status.getLong(2);
+            }
         }
 
         @Override

@@ -89,6 +89,14 @@ class ClusterSettingsTests {
     }
 
     @Test
+    void redisRefusesCallsThroughTheDatabaseUnlessTheyAreOnlyADefault() {
+        ApplicationContextRunner redis = application("inlay.cluster.store=redis", "spring.data.redis.host=redis.invalid");
+
+        assertRefused(redis.withPropertyValues("inlay.cluster.calls=database"), "Calls cannot go through Redis");
+        redis.withPropertyValues("inlay.defaults=3").run(context -> assertThat(context).hasNotFailed());
+    }
+
+    @Test
     void theDefaultsAreInPostgresEvenInKubernetesAndWithARedisWhoseStateIsNamed(CapturedOutput output) {
         application(POSTGRES)
                 .withPropertyValues("spring.data.redis.host=redis.invalid", "spring.main.cloud-platform=kubernetes")

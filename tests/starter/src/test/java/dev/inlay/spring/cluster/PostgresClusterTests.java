@@ -25,7 +25,12 @@ import dev.inlay.spring.cluster.ShopApplication.Visit;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.zonky.test.db.postgres.embedded.EmbeddedPostgres;
 import java.io.IOException;
+import java.net.ServerSocket;
+import java.nio.file.Files;
 import java.nio.file.Path;
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.sql.Statement;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.Deque;
@@ -125,6 +130,7 @@ class PostgresClusterTests {
 
     private final Deque<ConfigurableApplicationContext> applications = new ArrayDeque<>();
     private EmbeddedPostgres postgres;
+    private String user = "postgres";
 
     @TempDir
     Path home;
@@ -140,13 +146,14 @@ class PostgresClusterTests {
         postgres.close();
     }
 
-    private ConfigurableApplicationContext start(Class<?> type, String appId, String instance) {
+    private ConfigurableApplicationContext start(Class<?> type, String appId, String instance, String... more) {
         applications.push(new SpringApplicationBuilder(type)
                 .web(type == ShopApplication.class ? WebApplicationType.REACTIVE : WebApplicationType.NONE)
                 .registerShutdownHook(false)
+                .properties(more)
                 .run(
                         "--spring.datasource.url=jdbc:postgresql://127.0.0.1:" + postgres.getPort() + "/postgres",
-                        "--spring.datasource.username=postgres",
+                        "--spring.datasource.username=" + user,
                         "--inlay.cluster.store=postgresql",
                         // No lease is to end on a busy machine.
                         "--inlay.cluster.lease=10s",
@@ -236,6 +243,86 @@ class PostgresClusterTests {
         assertThat(visitAll(worker)).containsOnly(new Visit("b", 3));
         assertThat(ShopApplication.CALLS).containsExactlyInAnyOrder("event tea", "job", "reminder ann");
         assertThat(home).as("has no local files").isEmptyDirectory();
+    }
+
+    @Test
+    void withoutPortsActorsAreCalledThroughTheDatabaseInTheEncryptionOfTheirState() throws IOException {
+        Path secrets = Files.writeString(home.resolve("secrets.json"), "{\"key\": \"" + "ab".repeat(16) + "\"}");
+        Path manifests = Files.createDirectory(home.resolve("components"));
+        Files.writeString(manifests.resolve("components.yaml"), """
+                apiVersion: dapr.io/v1alpha1
+                kind: Component
+                metadata: {name: secrets}
+                spec: {type: secretstores.local.file, version: v1, metadata: [{name: secretsFile, value: '%s'}]}
+                ---
+                apiVersion: dapr.io/v1alpha1
+                kind: Component
+                metadata: {name: statestore}
+                auth: {secretStore: secrets}
+                spec:
+                  type: state.postgresql
+                  version: v2
+                  metadata:
+                  - {name: actorStateStore, value: 'true'}
+                  - {name: encryptActorState, value: 'true'}
+                  - {name: primaryEncryptionKey, secretKeyRef: {name: key, key: key}}
+                """.formatted(secrets));
+        try (ServerSocket taken = new ServerSocket(0)) {
+            String[] properties = {
+                "inlay.cluster.calls=database",
+                "inlay.internal-grpc-port=" + taken.getLocalPort(),
+                "inlay.resources-paths=" + manifests
+            };
+            ConfigurableApplicationContext first = start(ShopApplication.class, "shop", "a", properties);
+            sql("create table copies (frames bytea); create function copy() returns trigger language plpgsql as"
+                    + " 'begin insert into copies values (new.frames); return new; end';"
+                    + " create trigger copy after insert on inlay_cluster_mailbox for each row execute function copy()");
+            InlayRuntime a = first.getBean(InlayRuntime.class);
+            InlayRuntime b = start(ShopApplication.class, "shop", "b", properties).getBean(InlayRuntime.class);
+            InlayRuntime worker = start(Worker.class, "worker", "c").getBean(InlayRuntime.class);
+            await().atMost(LIMIT).until(() -> Stream.of(a, b, worker)
+                    .allMatch(each -> each.client(RawActorClient.class).members().size() == 2));
+
+            assertThat(visitAll(a)).containsOnly(new Visit("a", 1), new Visit("b", 1));
+            assertThat(visitAll(b)).containsOnly(new Visit("a", 2), new Visit("b", 2));
+            assertThatThrownBy(() -> worker.invoke().blocking().get("shop", "/instance", Visit.class))
+                    .hasMessageContainingAll("service invocation needs a network", "inlay.cluster.calls=database");
+            assertThatThrownBy(() -> visitAll(worker))
+                    .hasMessageContainingAll("another application's actor needs a network", "inlay.cluster.calls=auto");
+            first.close();
+            assertThat(visitAll(b)).containsOnly(new Visit("b", 3));
+        }
+        assertThat(sql("select string_agg(encode(frames, 'escape'), ' ') from copies"))
+                .contains("||key")
+                .doesNotContain("customer-", "instance");
+    }
+
+    @Test
+    void aUserWhoCannotCreateTheMailboxTableStartsUnlessThePropertyDemandsIt() {
+        start(Worker.class, "worker", "a").close();
+        sql("create role clerk login; revoke create on schema public from public;"
+                + " grant select, insert, update, delete on all tables in schema public to clerk");
+        user = "clerk";
+
+        assertThat(start(Worker.class, "worker", "b", "inlay.cluster.calls=auto")
+                        .getBean(InlayRuntime.class)
+                        .clusterStatus()
+                        .hasLease())
+                .isTrue();
+        assertThatThrownBy(() -> start(Worker.class, "worker", "c", "inlay.cluster.calls=database"))
+                .hasStackTraceContaining("create unlogged table inlay_cluster_mailbox");
+    }
+
+    /** The first value of the result; empty if there is none. */
+    private String sql(String statements) {
+        try (Connection connection = postgres.getPostgresDatabase().getConnection();
+                Statement statement = connection.createStatement()) {
+            return statement.execute(statements) && statement.getResultSet().next()
+                    ? statement.getResultSet().getString(1)
+                    : "";
+        } catch (SQLException e) {
+            throw new IllegalStateException(e);
+        }
     }
 
     /** An outage of the database would otherwise restart all instances, or take them all out of the load balancer. */

@@ -50,7 +50,11 @@ final class ClusterTopology implements Topology {
         this.isClient = settings.isClient();
         this.cluster = new Cluster(settings, app, trustDomain, store, builder.time);
         this.expectsPort = !isClient && settings.calls() != ClusterSettings.Calls.DATABASE;
-        this.callsDrained = cluster.drainCalls().timeout(builder.options.gracePeriod(), Mono.empty(), builder.time.uncontrolled().scheduler());
+        this.callsDrained = cluster.drainCalls()
+                .timeout(
+                        builder.options.gracePeriod(),
+                        Mono.empty(),
+                        builder.time.uncontrolled().scheduler());
         if (builder.meters != null) {
             ClusterMeters.register(cluster::status, builder.meters);
         }

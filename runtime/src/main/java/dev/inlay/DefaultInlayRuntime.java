@@ -167,7 +167,9 @@ final class DefaultInlayRuntime implements InlayRuntime {
                         new RemoteActors(options.app(), actorTransport, builder.codec, options.maxBodySize()),
                         () -> blocks.client(IncomingActorCalls.class),
                         new ActorCallEncoding(
-                                new ActorStore(registry, builder.defaultActorStore).callCipher(), builder.codec, options.maxBodySize())),
+                                new ActorStore(registry, builder.defaultActorStore).callCipher(),
+                                builder.codec,
+                                options.maxBodySize())),
                 () -> {
                     PeerAddress address = internalAddress();
                     return address == null ? new PeerAddress(port.host().address(), 0) : address;

@@ -27,7 +27,8 @@ public record ActorReminder(String type, String id, String name, String dataType
     }
 
     Reminder toMessage() {
-        Reminder.Builder message = Reminder.newBuilder().setActorType(type).setActorId(id).setName(name);
+        Reminder.Builder message =
+                Reminder.newBuilder().setActorType(type).setActorId(id).setName(name);
         if (!dataType.isEmpty()) {
             message.setData(Any.newBuilder().setTypeUrl(dataType).setValue(UnsafeByteOperations.unsafeWrap(data)));
         }

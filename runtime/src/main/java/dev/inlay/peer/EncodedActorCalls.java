@@ -29,7 +29,10 @@ record EncodedActorCalls(EncodedCalls transport, ActorCallEncoding encoding) imp
 
     @Override
     public Mono<Void> remind(PeerAddress address, String appId, ActorReminder reminder) {
-        return call(address, new ActorMessage(ActorMessage.REMIND, reminder.toMessage().toByteArray()))
+        return call(
+                        address,
+                        new ActorMessage(
+                                ActorMessage.REMIND, reminder.toMessage().toByteArray()))
                 .then();
     }
 
@@ -38,14 +41,16 @@ record EncodedActorCalls(EncodedCalls transport, ActorCallEncoding encoding) imp
             PeerAddress address, String appId, String type, String id, InvokeRequest request) {
         byte[] body = Objects.requireNonNullElse(request.body().bufferedBytes(), new byte[0]);
         return encoding.cipher()
-                .flatMapMany(cipher -> transport.stream(address, invocation(type, id, request, body).write(cipher))
+                .flatMapMany(cipher -> transport.stream(
+                                address, invocation(type, id, request, body).write(cipher))
                         .map(bytes -> response(success(bytes, cipher))))
                 .onErrorMap(NoResponseException.class, PeerException::unanswered);
     }
 
     private Mono<ActorMessage> call(PeerAddress address, ActorMessage request) {
         return encoding.cipher()
-                .flatMap(cipher -> transport.call(address, request.write(cipher)).map(bytes -> success(bytes, cipher)))
+                .flatMap(
+                        cipher -> transport.call(address, request.write(cipher)).map(bytes -> success(bytes, cipher)))
                 .onErrorMap(NoResponseException.class, PeerException::unanswered);
     }
 

@@ -75,7 +75,8 @@ record EncodedActorService(AppIdentity app, Supplier<IncomingActorCalls> actors,
         return response.body()
                 .toBytes(encoding.maxBodySize())
                 .map(body -> new ActorMessage(
-                        ActorMessage.OK, ResponseEnvelope.withData(response, body).toByteArray()));
+                        ActorMessage.OK,
+                        ResponseEnvelope.withData(response, body).toByteArray()));
     }
 
     private static Mono<ActorMessage> failure(Throwable error) {

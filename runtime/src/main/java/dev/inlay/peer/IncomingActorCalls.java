@@ -23,7 +23,8 @@ public interface IncomingActorCalls {
     Mono<Void> remind(ActorReminder reminder);
 
     /** Serves the calls that other instances of an application make with {@link OutgoingActorCalls#encoded}. */
-    static EncodedCallHandler encoded(AppIdentity app, Supplier<IncomingActorCalls> actors, ActorCallEncoding encoding) {
+    static EncodedCallHandler encoded(
+            AppIdentity app, Supplier<IncomingActorCalls> actors, ActorCallEncoding encoding) {
         return new EncodedActorService(app, actors, encoding);
     }
 }

@@ -24,8 +24,9 @@ record ActorCallCipher(@Nullable ValueCipher values, boolean encrypts) implement
 
     private ValueCipher keys() {
         if (values == null) {
-            throw new IllegalArgumentException("the call is encrypted, but the store for actors of one instance has no key"
-                    + " (cure: give all instances the primaryEncryptionKey before any gets encryptActorState)");
+            throw new IllegalArgumentException(
+                    "the call is encrypted, but the store for actors of one instance has no key"
+                            + " (cure: give all instances the primaryEncryptionKey before any gets encryptActorState)");
         }
         return values;
     }

@@ -87,6 +87,15 @@ create table if not exists inlay_cluster_version (step integer not null primary 
 
 insert ignore into inlay_cluster_version values (1);
 
+create table if not exists inlay_cluster_mailbox (
+  id varbinary(255) not null primary key,
+  frames mediumblob not null
+) engine = InnoDB row_format = dynamic;
+
+create table if not exists inlay_cluster_mailbox_version (step integer not null primary key) engine = InnoDB;
+
+insert ignore into inlay_cluster_mailbox_version values (1);
+
 create table if not exists inlay_pubsub_groups (
   id integer not null auto_increment primary key,
   topic varbinary(1536) not null,

@@ -26,6 +26,8 @@ begin
       ('inlay_cluster_scheduler_replicas', 'id run address renewals'),
       ('inlay_cluster_jobs', 'job_key generation queue due_at tick_at created_at triggered failures definition data'),
       ('inlay_cluster_version', 'step'),
+      ('inlay_cluster_mailbox', 'id frames'),
+      ('inlay_cluster_mailbox_version', 'step'),
       ('inlay_pubsub_groups', 'id topic name'),
       ('inlay_pubsub_messages', 'group_id id lane due_at attempts expires_at metadata data'),
       ('inlay_pubsub_version', 'step'),
@@ -221,6 +223,19 @@ begin
     create table if not exists inlay_cluster_jobs (job_key text collate "C" primary key, generation bigint not null, queue text collate "C" not null, due_at bigint not null, tick_at bigint not null, created_at bigint not null, triggered int not null, failures int not null, definition bytea not null, data bytea);
     create index if not exists inlay_cluster_jobs_queue on inlay_cluster_jobs (queue, due_at);
     insert into inlay_cluster_version values (1);
+  end if;
+
+  applied := 0;
+  if to_regclass('inlay_cluster_mailbox_version') is not null then
+    applied := greatest(applied, (select coalesce(max(step), 0) as found from inlay_cluster_mailbox_version));
+  end if;
+  if to_regclass('inlay_cluster_mailbox_version') is null then
+    create table if not exists inlay_cluster_mailbox_version (step integer primary key);
+    comment on table inlay_cluster_mailbox_version is 'Created by Inlay in the schema of its application, with a migration';
+  end if;
+  if applied < 1 then
+    create unlogged table inlay_cluster_mailbox (id text collate "C" primary key, frames bytea not null);
+    insert into inlay_cluster_mailbox_version values (1);
   end if;
 
   applied := 0;

@@ -59,8 +59,7 @@ public final class Cluster {
         this.store = store;
         // Leases and certificates end by clocks that a test does not control.
         this.identity = ClusterIdentity.of(app, trustDomain, settings.keys(), time.uncontrolled());
-        this.member = new ClusterMember(
-                id, app, settings.isClient(), joined, settings.lease(), 0, time.uncontrolled());
+        this.member = new ClusterMember(id, app, settings.isClient(), joined, settings.lease(), 0, time.uncontrolled());
         this.credentials = new MemberCredentials(identity.credentials(), member.admission());
         if (settings.keys() != null) {
             member.admission().useOwnKeys();
@@ -73,7 +72,8 @@ public final class Cluster {
     }
 
     private Mono<Void> joinOnce() {
-        return store.whenReady().flatMap(ready -> Mono.when(identity.start(ready), enableMailbox(ready)).then(member.join(ready)));
+        return store.whenReady().flatMap(ready -> Mono.when(identity.start(ready), enableMailbox(ready))
+                .then(member.join(ready)));
     }
 
     /** A member that has chosen the network needs no table: it uses the mailbox only with members that have made sure of one. */
@@ -83,7 +83,8 @@ public final class Cluster {
         Calls calls = settings.calls();
         if (table == null || ofTable == null) {
             return calls == Calls.DATABASE
-                    ? Mono.error(new IllegalStateException("calls through the database need PostgreSQL or MySQL as the store of the cluster"))
+                    ? Mono.error(new IllegalStateException(
+                            "calls through the database need PostgreSQL or MySQL as the store of the cluster"))
                     : Mono.empty();
         }
         Mono<Calls> possible = calls == Calls.NETWORK
@@ -122,8 +123,9 @@ public final class Cluster {
         if (settings.calls() != Calls.DATABASE) {
             return null;
         } else if (member.hasPeerWithoutMailbox()) {
-            LOG.info("This instance opens its internal port despite inlay.cluster.calls=database, because the application has a member of an"
-                    + " earlier release. After the next start, the port stays closed");
+            LOG.info(
+                    "This instance opens its internal port despite inlay.cluster.calls=database, because the application has a member of an"
+                            + " earlier release. After the next start, the port stays closed");
             return null;
         }
         return PortlessAddress.of(id);

@@ -155,7 +155,11 @@ final class ClusterMember implements Membership.Participant, MemberPlacement.Mem
 
     /** Ends the remaining actors first, because others start them afterwards. */
     Mono<Void> leave() {
-        return placement.close().doFirst(probes::close).then(Mono.defer(() -> mailbox.close(lease))).then(membership.leave());
+        return placement
+                .close()
+                .doFirst(probes::close)
+                .then(Mono.defer(() -> mailbox.close(lease)))
+                .then(membership.leave());
     }
 
     ClusterStatus status() {
@@ -217,7 +221,7 @@ final class ClusterMember implements Membership.Participant, MemberPlacement.Mem
                 contracts.own(),
                 true,
                 address == null ? "" : instance.updateAndGet(first -> first.isEmpty() ? process.get() : first),
- mailbox.offer());
+                mailbox.offer());
     }
 
     private void assess(Set<String> types) {
@@ -302,7 +306,7 @@ final class ClusterMember implements Membership.Participant, MemberPlacement.Mem
         } else if (conflict == null) {
             conflict = "another instance has the address " + own + ", too, so calls reach the wrong one and actors fail"
                     + " (cure: give each an inlay.host-address at which the others reach it"
- + mailbox.cure() + ")";
+                    + mailbox.cure() + ")";
             LOG.error("In the cluster, {}", conflict);
         }
     }

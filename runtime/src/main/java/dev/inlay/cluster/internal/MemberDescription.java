@@ -130,7 +130,7 @@ record MemberDescription(
                     fields.get("contract") instanceof List<?> contract ? strings(contract) : Set.of(),
                     Boolean.TRUE.equals(fields.get("sendsId")),
                     fields.get("instance") instanceof String instance ? instance : "",
- MailboxOffer.of(fields.get("mailbox")));
+                    MailboxOffer.of(fields.get("mailbox")));
         }
         throw new IllegalArgumentException("the description of a member of the cluster cannot be read");
     }

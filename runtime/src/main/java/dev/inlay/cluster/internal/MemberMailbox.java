@@ -132,7 +132,8 @@ final class MemberMailbox implements EncodedCalls {
         List<Entry> members = list.others()
                 .filter(member -> member.description().app().equals(app) && ways.apply(member) != Calls.NETWORK)
                 // An earlier run may have the address of a member, and acknowledges nothing any more.
-                .sorted(Comparator.comparingLong(member -> member.acknowledgement().version()))
+                .sorted(Comparator.comparingLong(
+                        member -> member.acknowledgement().version()))
                 .toList();
         Map<PeerAddress, Partner> byAddress = new HashMap<>();
         Map<String, Boolean> mailboxes = new HashMap<>();
@@ -145,7 +146,8 @@ final class MemberMailbox implements EncodedCalls {
             if (description.address() != null) {
                 byAddress.put(description.address(), partner);
             }
-            if (partner.calls() == Calls.DATABASE && description.allTypes().findAny().isPresent()) {
+            if (partner.calls() == Calls.DATABASE
+                    && description.allTypes().findAny().isPresent()) {
                 called.add(member.id());
             }
         }

@@ -78,9 +78,11 @@ final class MemberResolver implements NameResolver {
             if (all.isEmpty()) {
                 membership.refresh();
             }
-            List<PeerAddress> ports = all.stream().filter(address -> !PortlessAddress.is(address)).toList();
+            List<PeerAddress> ports =
+                    all.stream().filter(address -> !PortlessAddress.is(address)).toList();
             if (ports.isEmpty() && !all.isEmpty()) {
-                throw InlayException.of(InvokeError.FAILED, appId, PortlessAddress.explain(appId, "service invocation"));
+                throw InlayException.of(
+                        InvokeError.FAILED, appId, PortlessAddress.explain(appId, "service invocation"));
             }
             return unreachable.isEmpty() ? ports : reachable(ports);
         }));
@@ -119,6 +121,8 @@ final class MemberResolver implements NameResolver {
     @Override
     public String describe(String appId, String namespace) {
         return describe()
-                + (instancesOf(appId, namespace).isEmpty() ? "" : "; service invocation needs a network between the instances");
+                + (instancesOf(appId, namespace).isEmpty()
+                        ? ""
+                        : "; service invocation needs a network between the instances");
     }
 }

@@ -177,7 +177,7 @@ final class PeerProbes {
         Set<String> unreachable = unreachable().keySet();
         Set<String> needed = peers.entrySet().stream()
                 .filter(peer -> peer.getValue().isWaiting
- && (peer.getValue().isConnectable || peer.getValue().calls != Calls.NETWORK))
+                        && (peer.getValue().isConnectable || peer.getValue().calls != Calls.NETWORK))
                 .map(Map.Entry::getKey)
                 .collect(Collectors.toSet());
         if (!reached.containsAll(needed) || !Collections.disjoint(reached, unreachable)) {

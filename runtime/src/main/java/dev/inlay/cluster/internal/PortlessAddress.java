@@ -21,7 +21,8 @@ public final class PortlessAddress {
 
     /** Why an application cannot be called, with the cure. */
     static String explain(String appId, String what) {
-        return what + " needs a network, but the instances of " + appId + " have no port, because they have inlay.cluster.calls=database"
+        return what + " needs a network, but the instances of " + appId
+                + " have no port, because they have inlay.cluster.calls=database"
                 + " (cure: give them inlay.cluster.calls=auto)";
     }
 }

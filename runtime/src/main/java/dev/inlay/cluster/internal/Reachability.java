@@ -32,7 +32,8 @@ record Reachability(
      * @param unreachable as {@link PeerProbes#unreachable}
      * @param otherCure follows the cure of the network
      */
-    static Reachability of(Entry self, List<Entry> peers, Set<String> types, Map<String, String> unreachable, String otherCure) {
+    static Reachability of(
+            Entry self, List<Entry> peers, Set<String> types, Map<String, String> unreachable, String otherCure) {
         Set<String> withheld = new HashSet<>();
         Set<String> excluded = new HashSet<>();
         for (String type : types) {
@@ -50,7 +51,10 @@ record Reachability(
                 .flatMap(peer -> peer.description().actorTypes().stream())
                 .collect(Collectors.toSet());
         return new Reachability(
-                withheld, excluded, unreachableTypes, warning(self, peers, unreachable, !excluded.isEmpty(), otherCure));
+                withheld,
+                excluded,
+                unreachableTypes,
+                warning(self, peers, unreachable, !excluded.isEmpty(), otherCure));
     }
 
     private static @Nullable String warning(

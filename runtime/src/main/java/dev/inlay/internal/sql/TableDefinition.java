@@ -11,8 +11,8 @@ import java.util.regex.Pattern;
 public record TableDefinition(String name, List<String> columns) {
 
     /** Inlay's own statements nest parentheses only once. */
-    private static final Pattern CREATE =
-            Pattern.compile("(?i)create (?:unlogged )?table (?:if not exists )?(\\S+) \\(((?:[^()]++|\\([^()]*\\))*)\\)");
+    private static final Pattern CREATE = Pattern.compile(
+            "(?i)create (?:unlogged )?table (?:if not exists )?(\\S+) \\(((?:[^()]++|\\([^()]*\\))*)\\)");
 
     private static final Pattern COLUMN = Pattern.compile("(?i)(?:^|,)\\s*(?!primary key|unique\\b|index\\b)(\\w+)");
 

@@ -9,7 +9,6 @@ import dev.inlay.cluster.internal.mailbox.Mailbox;
 import dev.inlay.cluster.internal.mailbox.MailboxStore;
 import dev.inlay.peer.PeerAddress;
 import dev.inlay.peer.internal.EncodedCallHandler;
-import dev.inlay.time.TimeSource;
 import java.net.ConnectException;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -71,8 +70,12 @@ class MailboxTests {
             return hasNetwork ? Mono.empty() : Mono.error(new ConnectException("Connection refused"));
         });
         if (calls != null) {
-            instance.member.mailbox().enable(calls, () -> new Mailbox.Settings(
-                    id, table.new Connection(process), echo, MAX_MESSAGE_BYTES, Duration.ofSeconds(9)));
+            instance.member
+                    .mailbox()
+                    .enable(
+                            calls,
+                            () -> new Mailbox.Settings(
+                                    id, table.new Connection(process), echo, MAX_MESSAGE_BYTES, Duration.ofSeconds(9)));
         }
         instance.start();
         pass(3);
@@ -121,7 +124,8 @@ class MailboxTests {
     void callsAreExecutedInTheirOrderShareRowsAndLeaveNone() {
         SimulatedInstance a = start(Calls.DATABASE);
         SimulatedInstance b = start(Calls.DATABASE);
-        List<String> requests = IntStream.range(0, 500).mapToObj(n -> "call" + n).toList();
+        List<String> requests =
+                IntStream.range(0, 500).mapToObj(n -> "call" + n).toList();
         int before = table.inserted.size();
 
         List<CompletableFuture<String>> calls =

@@ -25,7 +25,8 @@ class MemberListTests {
                         false,
                         Set.of(),
                         true,
-                        "", null)
+                        "",
+                        null)
                 .toJson();
         MemberStore.Row row = new MemberStore.Row(
                 "other", description, new MemberStore.Acknowledgement(7, DrainingActors.write(busy)));

@@ -59,13 +59,15 @@ final class SimulatedMailboxTable {
                 statements++;
                 boolean fails = random.nextDouble() < failureRate;
                 T result = fails && random.nextBoolean() ? null : statement.get();
-                clock.after(Duration.ofMillis(random.nextInt(3)), () -> process.schedule(() -> {
-                    if (fails) {
-                        sink.error(new IllegalStateException("the connection is broken"));
-                    } else {
-                        sink.success(result);
-                    }
-                }));
+                clock.after(
+                        Duration.ofMillis(random.nextInt(3)),
+                        () -> process.schedule(() -> {
+                            if (fails) {
+                                sink.error(new IllegalStateException("the connection is broken"));
+                            } else {
+                                sink.success(result);
+                            }
+                        }));
             }));
         }
 

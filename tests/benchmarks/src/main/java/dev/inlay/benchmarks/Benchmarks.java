@@ -57,7 +57,8 @@ public final class Benchmarks {
                 List.of(
                         JdbcWorkflowBenchmark::onOneInstance,
                         JdbcWorkflowBenchmark::onThreeInstances,
-                        JdbcWorkflowBenchmark::inThreeApplications));
+                        JdbcWorkflowBenchmark::inThreeApplications,
+                        JdbcWorkflowBenchmark::withoutNetwork));
         all.put("jobs", List.of(JobBenchmark::onPostgres));
         all.put("task-growth", List.of(JobBenchmark::growth));
         all.put("growth", List.of(GrowthBenchmark::run));

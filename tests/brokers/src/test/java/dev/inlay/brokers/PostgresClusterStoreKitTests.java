@@ -138,7 +138,8 @@ class PostgresClusterStoreKitTests extends SqlClusterStoreKit {
 
             assertThat(result(table.read(keys(10_000, 4)))).isEmpty();
 
-            assertThat(number(statement, "select pg_relation_size('" + name + "')")).isGreaterThan(8 << 20);
+            assertThat(number(statement, "select pg_relation_size('" + name + "')"))
+                    .isGreaterThan(8 << 20);
             assertThat(number(
                             statement,
                             "select sum(shared_blks_hit + shared_blks_read) from pg_stat_statements"

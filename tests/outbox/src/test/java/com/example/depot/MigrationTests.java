@@ -73,7 +73,7 @@ class MigrationTests {
                 .execute("create role clerk login; create role migrator login; alter schema public owner to migrator;"
                         + " grant create on database postgres to migrator");
         sql = new JdbcTemplate(postgres.getDatabase("migrator", "postgres"));
-        useEveryBlock("migrator", "--inlay.defaults=2");
+        useEveryBlock("migrator", "--inlay.defaults=2", "--inlay.cluster.calls=auto");
         createdByInlay = structure();
         script = MigrationScript.of(
                 OutboxFormats.all("PostgreSQL"),
@@ -163,6 +163,7 @@ class MigrationTests {
         useEveryBlock(
                 "clerk",
                 "--inlay.defaults=2",
+                "--inlay.cluster.calls=database",
                 "--spring.flyway.enabled=true",
                 "--spring.flyway.user=migrator",
                 "--spring.flyway.locations=classpath:db/migration,classpath:db/inlay/postgresql");

@@ -119,7 +119,8 @@ class MySqlApplicationTests {
                 other.url(server.port(), "") + "&useAffectedRows=true&useServerPrepStmts=true&useBulkStmts=true",
                 "--spring.datasource.hikari.catalog=" + database,
                 "--spring.datasource.hikari.connection-init-sql=SET time_zone = '-07:00'",
-                "--spring.datasource.hikari.auto-commit=false");
+                "--spring.datasource.hikari.auto-commit=false",
+                "--inlay.cluster.calls=database");
         List<String> createdByInlay = structure();
         server.execute("CREATE USER IF NOT EXISTS clerk@'%' IDENTIFIED BY '" + MySqlServer.PASSWORD + "'");
 

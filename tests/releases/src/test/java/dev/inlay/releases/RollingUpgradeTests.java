@@ -85,7 +85,8 @@ class RollingUpgradeTests {
                 .start()) {
             addJdbc();
             String[] store = {
-                "--inlay.cluster.store=postgresql", "--spring.datasource.url=" + server.getJdbcUrl("postgres", "postgres")
+                "--inlay.cluster.store=postgresql",
+                "--spring.datasource.url=" + server.getJdbcUrl("postgres", "postgres")
             };
             startRelease(store);
 

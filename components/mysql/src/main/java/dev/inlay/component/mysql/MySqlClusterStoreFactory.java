@@ -37,7 +37,7 @@ final class MySqlClusterStoreFactory implements ComponentFactory {
                 server,
                 server.database(),
                 server.reserve("lease"),
-server.reserve("mailbox"),
+                server.reserve("mailbox"),
                 members,
                 context.time().uncontrolled());
     }

@@ -22,7 +22,8 @@ record MySqlMailbox(String table) implements MailboxStatements {
                 create table if not exists %s (
                   id varbinary(255) not null primary key,
                   frames mediumblob not null
-                ) engine = InnoDB row_format = dynamic""".formatted(table))));
+                ) engine = InnoDB row_format = dynamic""".formatted(
+                                table))));
     }
 
     @Override
@@ -33,14 +34,16 @@ record MySqlMailbox(String table) implements MailboxStatements {
             parameters.add(frames.get(i));
         }
         return session.update(
-                "insert into " + table + " (id, frames) values " + String.join(", ", Collections.nCopies(ids.size(), "(?, ?)"))
+                "insert into " + table + " (id, frames) values "
+                        + String.join(", ", Collections.nCopies(ids.size(), "(?, ?)"))
                         + " on duplicate key update id = id",
                 parameters.toArray());
     }
 
     @Override
     public <T> List<T> read(Session session, List<String> ids, Function<Row, T> read) throws SQLException {
-        // With "in", the planner scans a table that has few live rows, and with them all deleted ones that wait for the purge.
+        // With "in", the planner scans a table that has few live rows, and with them all deleted ones that wait for the
+        // purge.
         return session.query(
                 "select id, frames from (select ? as wanted" + " union all select ?".repeat(ids.size() - 1)
                         + ") found straight_join " + table + " force index (primary) on id = cast(wanted as binary)",

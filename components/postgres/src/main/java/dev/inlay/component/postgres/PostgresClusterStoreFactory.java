@@ -48,7 +48,7 @@ public final class PostgresClusterStoreFactory implements ComponentFactory {
                 server,
                 server.database(PostgresMembers.SETTINGS),
                 server.reserve("lease", PostgresMembers.SETTINGS),
-server.reserve("mailbox", PostgresMembers.SETTINGS),
+                server.reserve("mailbox", PostgresMembers.SETTINGS),
                 new PostgresMembers(prefix),
                 context.time().uncontrolled());
     }

@@ -46,27 +46,29 @@ record PostgresMailbox(String table) implements MailboxStatements {
         return new SqlFormat(
                 "the table " + table,
                 VersionMark.rows(table + "_version", "step"),
-                List.of(List.of(
-                        "create unlogged table " + table + " (id text collate \"C\" primary key, frames bytea not null)")));
+                List.of(List.of("create unlogged table " + table
+                        + " (id text collate \"C\" primary key, frames bytea not null)")));
     }
 
     @Override
     public long insert(Session session, List<String> ids, List<byte[]> frames) throws SQLException {
         return session.update(
-                "insert into " + table + " (id, frames) select * from unnest($1::text[], $2::bytea[]) on conflict do nothing",
+                "insert into " + table
+                        + " (id, frames) select * from unnest($1::text[], $2::bytea[]) on conflict do nothing",
                 ids.toArray(String[]::new),
                 frames.toArray(byte[][]::new));
     }
 
     @Override
     public <T> List<T> read(Session session, List<String> ids, Function<Row, T> read) throws SQLException {
-        return session.query(
-                "select id, frames from " + table + " where id = any($1::text[])", read, (Object) ids.toArray(String[]::new));
+        return session.query("select id, frames from " + table + " where id = any($1::text[])", read, (Object)
+                ids.toArray(String[]::new));
     }
 
     @Override
     public long delete(Session session, List<String> ids) throws SQLException {
-        return session.update("delete from " + table + " where id = any($1::text[])", (Object) ids.toArray(String[]::new));
+        return session.update(
+                "delete from " + table + " where id = any($1::text[])", (Object) ids.toArray(String[]::new));
     }
 
     @Override

@@ -87,7 +87,8 @@ final class ClusterConfigurer {
     }
 
     private ClusterSettings.Calls calls() {
-        ClusterSettings.Calls calls = ClusterSettings.Calls.valueOf(properties.cluster().calls().name());
+        ClusterSettings.Calls calls =
+                ClusterSettings.Calls.valueOf(properties.cluster().calls().name());
         if (components.store() != Store.REDIS || calls == ClusterSettings.Calls.NETWORK) {
             return calls;
         }

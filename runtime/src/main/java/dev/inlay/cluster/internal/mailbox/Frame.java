@@ -69,10 +69,14 @@ record Frame(Type type, long call, byte[] payload) {
     }
 
     static byte[] write(List<Frame> frames) {
-        ByteBuffer row = ByteBuffer.allocate(1 + frames.stream().mapToInt(Frame::bytes).sum());
+        ByteBuffer row =
+                ByteBuffer.allocate(1 + frames.stream().mapToInt(Frame::bytes).sum());
         row.put(VERSION);
         for (Frame frame : frames) {
-            row.put((byte) TYPES.indexOf(frame.type)).putLong(frame.call).putInt(frame.payload.length).put(frame.payload);
+            row.put((byte) TYPES.indexOf(frame.type))
+                    .putLong(frame.call)
+                    .putInt(frame.payload.length)
+                    .put(frame.payload);
         }
         return row.array();
     }

@@ -276,8 +276,7 @@ public final class Mailbox {
         }
         boolean isStream = request.type() == Type.OPEN;
         Flux<Frame> responses = Flux.defer(() -> isStream
-                        ? settings.handler()
-                                .stream(request.payload())
+                        ? settings.handler().stream(request.payload())
                                 .map(item -> new Frame(Type.ITEM, number, item))
                                 .concatWithValues(new Frame(Type.END, number, NOTHING))
                         : settings.handler()
@@ -300,7 +299,8 @@ public final class Mailbox {
     }
 
     private Mono<Void> sendFromWorker(Link link, Frame message) {
-        return Mono.create(sink -> worker.schedule(() -> send(link, message, null).subscribe(null, null, sink::success)));
+        return Mono.create(
+                sink -> worker.schedule(() -> send(link, message, null).subscribe(null, null, sink::success)));
     }
 
     private void stopServing(Link link) {
@@ -311,10 +311,11 @@ public final class Mailbox {
 
     /** Refuses further requests. Completes when those with one response have been answered. */
     public Mono<Void> drain() {
-        return drained.asMono().doFirst(() -> worker.schedule(() -> {
-            isDraining = true;
-            checkDrained();
-        }));
+        return drained.asMono()
+                .doFirst(() -> worker.schedule(() -> {
+                    isDraining = true;
+                    checkDrained();
+                }));
     }
 
     private void checkDrained() {

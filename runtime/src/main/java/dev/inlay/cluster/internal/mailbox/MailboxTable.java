@@ -84,9 +84,11 @@ final class MailboxTable {
         return Mono.defer(() -> {
             long start = time.nanoTime();
             return Mono.defer(() -> isClosed ? Mono.<T>empty() : operation.apply(store))
-                    .retryWhen(Retry.from(failures -> failures.concatMap(failure -> time.since(start).compareTo(patience) < 0
-                            ? Mono.delay(BACKOFF.after((int) failure.totalRetries() + 1), time.detachedScheduler())
-                            : Mono.error(failure.failure()))));
+                    .retryWhen(Retry.from(failures ->
+                            failures.concatMap(failure -> time.since(start).compareTo(patience) < 0
+                                    ? Mono.delay(
+                                            BACKOFF.after((int) failure.totalRetries() + 1), time.detachedScheduler())
+                                    : Mono.error(failure.failure()))));
         });
     }
 

@@ -33,7 +33,9 @@ final class MailboxWriter {
         this.address = address;
         this.table = table;
         this.batcher = Batcher.<Waiting>builder(
-                        "the mailbox of this instance", waiting -> waiting.frame().bytes() + OVERHEAD_BYTES, this::write)
+                        "the mailbox of this instance",
+                        waiting -> waiting.frame().bytes() + OVERHEAD_BYTES,
+                        this::write)
                 .batchBytes(Frame.MAX_BYTES)
                 .writeOn(worker::schedule)
                 .resultsOn(time.detachedScheduler())
@@ -68,7 +70,8 @@ final class MailboxWriter {
             }
         }
         List<Row> rows = new ArrayList<>();
-        frames.forEach((link, own) -> rows.add(new Row(new Key(link.address, address, ++link.written), Frame.write(own))));
+        frames.forEach(
+                (link, own) -> rows.add(new Row(new Key(link.address, address, ++link.written), Frame.write(own))));
         AtomicInteger attempts = new AtomicInteger();
         return rows.isEmpty()
                 ? Mono.empty()

@@ -50,7 +50,12 @@ public final class SqlClusterStore implements ClusterStore {
      * @param calls one more for the mailbox, which is opened at its first use. This store closes it
      */
     public SqlClusterStore(
-            SqlServer server, Database database, Database renewals, Database calls, MemberStatements statements, TimeSource time) {
+            SqlServer server,
+            Database database,
+            Database renewals,
+            Database calls,
+            MemberStatements statements,
+            TimeSource time) {
         this.server = server;
         this.database = database;
         this.renewals = renewals;
@@ -175,6 +180,7 @@ public final class SqlClusterStore implements ClusterStore {
         return Mono.defer(
                         () -> Mono.when(stores.stream().map(SqlJobStore::drain).toList()))
                 .timeout(DRAIN_TIMEOUT, Mono.empty(), time.scheduler())
-                .then(Mono.when(server.close(), renewals.pool().close(), calls.pool().close()));
+                .then(Mono.when(
+                        server.close(), renewals.pool().close(), calls.pool().close()));
     }
 }

@@ -22,7 +22,8 @@ final class SqlMailboxStore implements MailboxStore {
     private final LeaseRows leases;
 
     /** @param prefix what the names of the cluster's tables begin with */
-    SqlMailboxStore(SqlServer server, Database database, MailboxStatements statements, String prefix, LeaseRows leases) {
+    SqlMailboxStore(
+            SqlServer server, Database database, MailboxStatements statements, String prefix, LeaseRows leases) {
         this.server = server;
         this.database = database;
         this.statements = statements;

@@ -59,7 +59,9 @@ public abstract class SqlClusterStoreKit extends ClusterStoreKit {
         await(sender.insert(largest));
         await(sender.insert(rows(keys(1, 2), 3)));
 
-        assertThat(result(recipient.read(keys(1, 4)))).extracting(Row::key).containsExactlyInAnyOrderElementsOf(keys(1, 2));
+        assertThat(result(recipient.read(keys(1, 4))))
+                .extracting(Row::key)
+                .containsExactlyInAnyOrderElementsOf(keys(1, 2));
         assertThat(result(recipient.read(keys(1, 1))).get(0).frames())
                 .isEqualTo(largest.get(0).frames());
         assertThat(result(recipient.delete(keys(1, 4)))).isEqualTo(2);

@@ -61,6 +61,19 @@ public final class JdbcWorkflowBenchmark {
         }
     }
 
+    /** Compares three instances that call each other through the database with three that have a network, as "raw". */
+    public static void withoutNetwork(Rig rig, Consumer<Row> rows) throws IOException {
+        String suffix = ", no network, Inlay with a network as raw";
+        String[] works = {Workload.PLAIN.work(3) + suffix, Workload.TRANSACTIONAL.work(3) + suffix};
+        if (rig.settings().includes(works)) {
+            Postgres postgres = rig.own(Postgres.withFsync());
+            Comparison comparison = new Comparison(rig, rows, PACE);
+            comparison.add(Contender.RAW, inlay(postgres, 3, false, suffix));
+            comparison.add(Contender.EMBEDDED, inlay(postgres, 3, false, suffix, "--inlay.cluster.calls=database"));
+            comparison.measure(works);
+        }
+    }
+
     /** Compares Inlay on MySQL or MariaDB with Inlay on PostgreSQL, as "raw". */
     public static void onMySql(Rig rig, Consumer<Row> rows, Vendor vendor) throws IOException {
         String suffix = ", " + MySql.label(vendor) + ", Inlay on PostgreSQL as raw";
@@ -85,13 +98,19 @@ public final class JdbcWorkflowBenchmark {
         return comparison;
     }
 
-    private static Comparison.Start inlay(DatabaseServer server, int instances, boolean areSeparate, String suffix) {
+    private static Comparison.Start inlay(
+            DatabaseServer server, int instances, boolean areSeparate, String suffix, String... more) {
         return (its, contender) -> new Replicas(
-                its, server, instances, areSeparate, (rig, url, all) -> startInlay(rig, server, url, all, suffix));
+                its,
+                server,
+                instances,
+                areSeparate,
+                (rig, url, all) -> startInlay(rig, server, url, all, suffix, more));
     }
 
     /** Hikari's default of 10 connections and Inlay's default of 6 make 16. */
-    private static Driver startInlay(Rig rig, DatabaseServer server, String url, int instances, String suffix)
+    private static Driver startInlay(
+            Rig rig, DatabaseServer server, String url, int instances, String suffix, String... more)
             throws IOException {
         List<String> own = new ArrayList<>(server.clusterProperties(url));
         own.addAll(List.of(
@@ -101,6 +120,7 @@ public final class JdbcWorkflowBenchmark {
                 "--inlay.defaults=2",
                 "--inlay.workflows.compact-history=true",
                 "--inlay.workflows.queues." + MvcApplication.QUEUE + ".concurrency=" + Workload.QUEUE_CONCURRENCY));
+        own.addAll(List.of(more));
         String[] properties = SpringApplications.arguments("orders", null, own);
         String[] arguments = Stream.concat(Stream.of(Integer.toString(instances)), Stream.of(properties))
                 .toArray(String[]::new);

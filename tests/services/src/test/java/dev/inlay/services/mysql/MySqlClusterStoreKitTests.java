@@ -85,7 +85,8 @@ class MySqlClusterStoreKitTests {
         private long pagesRead() throws SQLException {
             try (Connection connection = server.connect();
                     Statement statement = connection.createStatement();
-                    ResultSet status = statement.executeQuery("SHOW GLOBAL STATUS LIKE 'Innodb_buffer_pool_read_requests'")) {
+                    ResultSet status =
+                            statement.executeQuery("SHOW GLOBAL STATUS LIKE 'Innodb_buffer_pool_read_requests'")) {
                 status.next();
                 return status.getLong(2);
             }

@@ -90,10 +90,12 @@ class ClusterSettingsTests {
 
     @Test
     void redisRefusesCallsThroughTheDatabaseUnlessTheyAreOnlyADefault() {
-        ApplicationContextRunner redis = application("inlay.cluster.store=redis", "spring.data.redis.host=redis.invalid");
+        ApplicationContextRunner redis =
+                application("inlay.cluster.store=redis", "spring.data.redis.host=redis.invalid");
 
         assertRefused(redis.withPropertyValues("inlay.cluster.calls=database"), "Calls cannot go through Redis");
-        redis.withPropertyValues("inlay.defaults=3").run(context -> assertThat(context).hasNotFailed());
+        redis.withPropertyValues("inlay.defaults=3")
+                .run(context -> assertThat(context).hasNotFailed());
     }
 
     @Test

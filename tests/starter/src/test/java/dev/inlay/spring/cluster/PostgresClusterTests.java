@@ -274,14 +274,17 @@ class PostgresClusterTests {
                 "inlay.resources-paths=" + manifests
             };
             ConfigurableApplicationContext first = start(ShopApplication.class, "shop", "a", properties);
-            sql("create table copies (frames bytea); create function copy() returns trigger language plpgsql as"
-                    + " 'begin insert into copies values (new.frames); return new; end';"
-                    + " create trigger copy after insert on inlay_cluster_mailbox for each row execute function copy()");
+            sql(
+                    "create table copies (frames bytea); create function copy() returns trigger language plpgsql as"
+                            + " 'begin insert into copies values (new.frames); return new; end';"
+                            + " create trigger copy after insert on inlay_cluster_mailbox for each row execute function copy()");
             InlayRuntime a = first.getBean(InlayRuntime.class);
-            InlayRuntime b = start(ShopApplication.class, "shop", "b", properties).getBean(InlayRuntime.class);
+            InlayRuntime b =
+                    start(ShopApplication.class, "shop", "b", properties).getBean(InlayRuntime.class);
             InlayRuntime worker = start(Worker.class, "worker", "c").getBean(InlayRuntime.class);
             await().atMost(LIMIT).until(() -> Stream.of(a, b, worker)
-                    .allMatch(each -> each.client(RawActorClient.class).members().size() == 2));
+                    .allMatch(
+                            each -> each.client(RawActorClient.class).members().size() == 2));
 
             assertThat(visitAll(a)).containsOnly(new Visit("a", 1), new Visit("b", 1));
             assertThat(visitAll(b)).containsOnly(new Visit("a", 2), new Visit("b", 2));

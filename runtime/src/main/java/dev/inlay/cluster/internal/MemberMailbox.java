@@ -20,6 +20,8 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Function;
 import java.util.function.Supplier;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -47,6 +49,11 @@ final class MemberMailbox implements EncodedCalls {
 
     /** The other members with which this instance can use the mailbox. */
     private volatile Map<PeerAddress, Partner> partners = Map.of();
+
+    private volatile Set<PeerAddress> listedAddresses = Set.of();
+
+    /** If so, a connection to a member that is not probed, such as one that stops or is gone, would probably hang. */
+    private volatile boolean hasCalled;
 
     // Guarded by this.
     private @Nullable Supplier<Mailbox.Settings> settings;
@@ -162,6 +169,9 @@ final class MemberMailbox implements EncodedCalls {
             }
         }
         partners = byAddress;
+        listedAddresses = list.others()
+                .flatMap(member -> Stream.ofNullable(member.description().address()))
+                .collect(Collectors.toSet());
     }
 
     /** Applies what the probes have found. The others then poll before there is a call, which would otherwise wait for their next renewal. */
@@ -206,12 +216,12 @@ final class MemberMailbox implements EncodedCalls {
     Mono<Boolean> isUsedFor(PeerAddress callee) {
         Partner partner = partners.get(callee);
         if (partner == null) {
-            return PortlessAddress.is(callee) ? YES : NO;
+            return PortlessAddress.is(callee) || (hasCalled && !listedAddresses.contains(callee)) ? YES : NO;
         }
         return switch (partner.calls() == Calls.DATABASE ? PeerProbes.State.FAILING : probes.state(partner.id())) {
             case CONNECTED -> NO;
             case FAILING -> YES;
-            case UNPROBED -> called.contains(partner.id()) ? YES : NO;
+            case UNPROBED -> hasCalled || called.contains(partner.id()) ? YES : NO;
             case PENDING ->
                 Handoff.fromCaller(probes.firstResult(partner.id()), time.detachedScheduler())
                         .then(Mono.defer(() -> isUsedFor(callee)));
@@ -239,6 +249,7 @@ final class MemberMailbox implements EncodedCalls {
         if (partner == null || open == null) {
             throw new NoResponseException("the member list lacks the mailbox of one of the instances", false, null);
         }
+        hasCalled = true;
         if (called.add(partner.id())) {
             membership.refresh();
         }

@@ -304,6 +304,9 @@ class MailboxTests {
         assertThat(call).isCompletedWithValue("tea");
         assertThat(hosts(a)).isEqualTo(3);
         assertThat(a.member.status().warning()).isNull();
+        assertThat(c.member.mailbox().isUsedFor(new PeerAddress("gone", 50002)).toFuture())
+                .as("no connection to a former member")
+                .isCompletedWithValue(true);
 
         hasNetwork = true;
         pass(5);

@@ -5,11 +5,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatCode;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.catchThrowable;
+import static org.awaitility.Awaitility.await;
 
 import com.example.market.Market.Offer;
 import com.example.runs.Access;
 import com.example.runs.Instance;
 import com.example.runs.Server;
+import dev.inlay.job.OnDuplicate;
 import dev.inlay.job.TaskOptions;
 import dev.inlay.lock.HeldLock;
 import dev.inlay.lock.LockClient;
@@ -171,6 +173,34 @@ class EveryServerTransactionTests {
         });
 
         awaitArrival("import");
+    }
+
+    /** InnoDB locks the rows that it reads, and the row of the open transaction follows that of the key. */
+    @ParameterizedTest
+    @EnumSource
+    void noDuplicateWaitsForAnOpenTransactionWithItsKey(Server server) {
+        use(server);
+        for (OnDuplicate choice : List.of(OnDuplicate.REPLACE, OnDuplicate.RUN_AGAIN)) {
+            TaskOptions options = TaskOptions.now().withKey(choice.name()).onDuplicate(choice);
+
+            inTransaction(() -> {
+                display(choice + " open", options);
+                elsewhere(() -> inTransaction(() -> display(choice + " committed", options)));
+                awaitDisplay(choice + " committed");
+                elsewhere(() -> display(choice + " alone", options));
+                awaitDisplay(choice + " alone");
+            });
+
+            awaitDisplay(choice + " open");
+        }
+    }
+
+    private void display(String name, TaskOptions options) {
+        app.jobs().enqueue(Market.Stall.class, stall -> stall.display(Offer.of(name)), options);
+    }
+
+    private void awaitDisplay(String name) {
+        await().atMost(SOON).until(() -> app.bean(Market.Arrivals.class).all.contains("task " + Offer.of(name)));
     }
 
     @ParameterizedTest

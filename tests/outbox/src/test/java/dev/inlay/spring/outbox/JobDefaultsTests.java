@@ -458,13 +458,13 @@ class JobDefaultsTests {
     }
 
     private static void enqueue(ApplicationContext context) {
-        jobs(context).enqueue(TaskTransactionTests.Mails.class, mails -> mails.send("any"));
+        jobs(context).enqueue(TaskShops.Mails.class, mails -> mails.send("any"));
     }
 
     private ApplicationContextRunner withTasks(String... properties) {
         return withJdbc(properties)
                 .withConfiguration(AutoConfigurations.of(InlayMethodAutoConfiguration.class))
-                .withBean(TaskTransactionTests.Mails.class);
+                .withBean(TaskShops.Mails.class);
     }
 
     @Test

@@ -78,7 +78,10 @@ record DefaultJobChanges(DefaultJobClient immediate, TimeSource time) implements
     public Mono<Void> apply(PublishRequest stored) {
         return Mono.defer(() -> {
             JobChange change = JobChange.of(stored);
-            return change.applyTo(immediate.writer(), JobChange.dataTypeOf(stored))
+            String dataType = JobChange.dataTypeOf(stored);
+            return change.applyTo(immediate.writer(), dataType)
+                    // The entry that was written at the call may have been swept while the task waited in the outbox.
+                    .doOnSuccess(done -> immediate.handlers().tasks().indexLabel(change.name(), dataType))
                     .onErrorResume(DefaultJobChanges::isInvalid, error -> {
                         LOG.error(
                                 "The committed change of the job '{}' is skipped: {}",

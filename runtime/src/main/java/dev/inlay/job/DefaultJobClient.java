@@ -68,13 +68,13 @@ record DefaultJobClient(RawJobClient jobs, JobScheduler scheduler, JobRegistry h
 
     @Override
     public <T> Mono<TaskReceipt> submit(Class<T> type, TaskCall<T> call, TaskOptions options) {
-        return handlers.recording(type, caller -> store(task(type, call, options, dataType(caller), caller)));
+        return handlers.tasks().recording(type, caller -> store(task(type, call, options, dataType(caller), caller)));
     }
 
     @Override
     public <T, E> Mono<Void> enqueueAll(
             Class<T> type, Iterable<E> items, TaskCall.ForEach<T, E> call, Function<E, TaskOptions> options) {
-        return handlers.recording(type, caller -> storeAll(tasks(type, items, call, options, caller)));
+        return handlers.tasks().recording(type, caller -> storeAll(tasks(type, items, call, options, caller)));
     }
 
     Mono<Void> storeAll(TaskChunks tasks) {
@@ -90,7 +90,7 @@ record DefaultJobClient(RawJobClient jobs, JobScheduler scheduler, JobRegistry h
             TaskCall.ForEach<T, E> call,
             Function<E, TaskOptions> options,
             ContextView caller) {
-        handlers.checkCall(type, call.getClass());
+        handlers.tasks().checkCall(type, call.getClass());
         String dataType = dataType(caller);
         Iterator<E> rest = items.iterator();
         return new TaskChunks(rest::hasNext, () -> {
@@ -101,17 +101,17 @@ record DefaultJobClient(RawJobClient jobs, JobScheduler scheduler, JobRegistry h
 
     <T> dev.inlay.scheduler.Job task(
             Class<T> type, TaskCall<T> call, TaskOptions options, String dataType, ContextView caller) {
-        TaskRecorder.Recorded recorded = handlers.record(type, call);
+        TaskRecorder.Recorded recorded = handlers.tasks().record(type, call);
         JobDefinition method = recorded.method();
         String name = TaskLabels.nameOf(method.name(), options);
-        String withKeys = new TaskKeys(handlers.ownKeys(), caller).addTo(dataType, method, name, options);
+        String withKeys = new TaskKeys(handlers.tasks().ownKeys(), caller).addTo(dataType, method, name, options);
         dev.inlay.scheduler.Job task = jobOf(
                 name,
                 options.schedule().withFailurePolicy(method.policy().fallback()),
                 new JobData(
-                        handlers.stamp(method, TaskLabels.addTo(withKeys, name, options, handlers)),
+                        handlers.tasks().stamp(method, TaskLabels.addTo(withKeys, name, options, handlers)),
                         recorded.arguments()));
-        TaskListener listener = handlers.taskListener();
+        TaskListener listener = handlers.tasks().listener();
         if (listener != null) {
             listener.called(task, recorded, options);
         }

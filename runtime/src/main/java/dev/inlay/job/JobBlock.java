@@ -106,7 +106,7 @@ public final class JobBlock implements BuildingBlock<NoSettings> {
         }
 
         private Mono<Void> report() {
-            return Mono.when(registry.report(), registry.flushLabels())
+            return Mono.when(registry.report(), registry.tasks().flushLabels())
                     .timeout(REPORT_TIMEOUT, Mono.empty(), time.uncontrolled().scheduler());
         }
 

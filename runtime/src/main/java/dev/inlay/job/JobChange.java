@@ -128,7 +128,7 @@ record JobChange(
         RawJobClient jobs = tasks.jobs();
         return switch (operation) {
             case SCHEDULE -> jobs.schedule(job(dataType), true);
-            case SCHEDULE_IF_ABSENT -> tasks.storeIfAbsent(job(dataType)).then();
+            case SCHEDULE_IF_ABSENT -> tasks.storeUnchecked(job(dataType)).then();
             case ENQUEUE -> tasks.store(job(dataType)).then();
             case DELETE -> jobs.delete(name);
             case DELETE_ALL -> jobs.deleteAll(name);

@@ -140,8 +140,9 @@ public interface JobClient {
     }
 
     /**
-     * Enqueues a background task as {@link #enqueue(Class, TaskCall, TaskOptions)} does, and tells what has become of it. In a database
-     * transaction, the answer for a task with a key is {@linkplain TaskReceipt#isProvisional provisional}.
+     * Enqueues a background task as {@link #enqueue(Class, TaskCall, TaskOptions)} does, and reports whether it was stored, was dropped
+     * as a duplicate, or has replaced or follows another task. In a database transaction, the outcome for a task with a key is
+     * {@linkplain TaskReceipt#isProvisional provisional}.
      *
      * @param <T> the type of the bean
      * @param type the class or interface of the bean

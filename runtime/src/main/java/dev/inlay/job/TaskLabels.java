@@ -26,7 +26,7 @@ final class TaskLabels {
                 : DataTypes.withEntry(dataType, TaskText.KEY, TaskText.stored(key));
         if (label != null) {
             type = DataTypes.withEntry(type, TaskText.LABEL, label);
-            registry.labels().add(name, type);
+            registry.tasks().indexLabel(name, type);
         }
         return type;
     }

@@ -4,7 +4,7 @@ package dev.inlay.job;
  * What {@link JobClient#submit} has done with a background task.
  *
  * @param name the name of the task, which all tasks of a method with the same key share
- * @param outcome what has become of the task
+ * @param outcome whether the task was stored, and its effect on another task with its key
  * @param isProvisional whether the task has a key and is part of a transaction. Duplicates are then decided after the commit, and the outcome
  *     is the one that the committed tasks would have caused at the time of the call
  */

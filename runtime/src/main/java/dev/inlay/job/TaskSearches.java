@@ -22,7 +22,7 @@ record TaskSearches(JobRegistry registry) {
 
     /** The caller finds what its own instance has enqueued and run, without a delay. */
     private <A> Mono<A> call(ControlCall<TaskFilter, A> operation, TaskQuery query) {
-        return Mono.when(registry.report(), Mono.defer(registry::flushLabels))
+        return Mono.when(registry.report(), Mono.defer(registry.tasks()::flushLabels))
                 .then(Mono.defer(() -> registry.control(operation, filter(query))))
                 .onErrorMap(JobSchedulerException.class, DefaultJobInspection::failure);
     }

@@ -7,7 +7,7 @@ import dev.inlay.job.internal.run.JobRegistry;
 import dev.inlay.job.internal.run.SchedulerSupport;
 import dev.inlay.job.internal.run.TaskData;
 import dev.inlay.job.internal.run.TaskListener;
-import dev.inlay.job.internal.trigger.Duplicates;
+import dev.inlay.job.internal.trigger.DuplicateRule;
 import dev.inlay.scheduler.Job;
 import dev.inlay.scheduler.JobScheduler;
 import dev.inlay.scheduler.JobSchedulerException;
@@ -20,19 +20,19 @@ import reactor.core.publisher.Mono;
 record TaskWriter(RawJobClient jobs, JobScheduler scheduler, JobRegistry registry) {
 
     Mono<Outcome> store(Job task) {
-        SchedulerSupport support = registry.support();
-        return observed(
-                task,
-                support.isInDoubtFor(task) ? explained(support.check(task)).then(write(task)) : write(task));
+        SchedulerSupport support = registry.tasks().support();
+        Mono<Outcome> write =
+                support.isInDoubtFor(task) ? explained(support.check(task)).then(write(task)) : write(task);
+        return observed(task, write);
     }
 
-    /** For a task without options, or a named job. */
-    Mono<Outcome> storeIfAbsent(Job job) {
-        return observed(job, insert(job).defaultIfEmpty(Outcome.DROPPED));
+    /** For a task that an outbox has accepted without options, or a named job. A scheduler that ignores {@code onFailure} must not block it. */
+    Mono<Outcome> storeUnchecked(Job job) {
+        return observed(job, write(job));
     }
 
     private Mono<Outcome> observed(Job task, Mono<Outcome> write) {
-        TaskListener listener = registry.taskListener();
+        TaskListener listener = registry.tasks().listener();
         return listener == null ? write : listener.storing(task, write);
     }
 
@@ -56,7 +56,7 @@ record TaskWriter(RawJobClient jobs, JobScheduler scheduler, JobRegistry registr
     /** Empty if no task has the key. */
     private Mono<Outcome> forDuplicate(Job task, OnDuplicate choice) {
         return explained(registry.control(ControlCall.POSITION, task.key().name()))
-                .map(stored -> Duplicates.outcome(choice, stored.isClaimed()));
+                .map(stored -> DuplicateRule.outcome(choice, stored.isClaimed()));
     }
 
     /** What {@link #store} would do now. */

@@ -93,7 +93,7 @@ record TransactionalJobClient(
 
     @Override
     public <T> Mono<String> enqueue(Class<T> type, TaskCall<T> call, TaskOptions options) {
-        return immediate.handlers().recording(type, caller -> {
+        return immediate.handlers().tasks().recording(type, caller -> {
             Job task = immediate.task(type, call, options, immediate.dataType(caller), caller);
             return inTransaction(
                             sink -> add(sink, List.of(task)),
@@ -104,7 +104,7 @@ record TransactionalJobClient(
 
     @Override
     public <T> Mono<TaskReceipt> submit(Class<T> type, TaskCall<T> call, TaskOptions options) {
-        return immediate.handlers().recording(type, caller -> {
+        return immediate.handlers().tasks().recording(type, caller -> {
             Job task = immediate.task(type, call, options, immediate.dataType(caller), caller);
             return inTransaction(sink -> submit(sink, task), () -> immediate.store(task));
         });
@@ -129,7 +129,7 @@ record TransactionalJobClient(
     @Override
     public <T, E> Mono<Void> enqueueAll(
             Class<T> type, Iterable<E> items, TaskCall.ForEach<T, E> call, Function<E, TaskOptions> options) {
-        return immediate.handlers().recording(type, caller -> {
+        return immediate.handlers().tasks().recording(type, caller -> {
             TaskChunks tasks = immediate.tasks(type, items, call, options, caller);
             return inTransaction(
                     sink -> (sink.staysOnThread() ? tasks.readOnDemand() : tasks.readAtOnce())
@@ -165,7 +165,7 @@ record TransactionalJobClient(
     }
 
     private Mono<Void> checkSupport(TaskSink sink, List<Job> tasks) {
-        SchedulerSupport support = immediate.handlers().support();
+        SchedulerSupport support = immediate.handlers().tasks().support();
         return tasks.stream()
                 .filter(support::isInDoubtFor)
                 .findFirst()
@@ -181,7 +181,7 @@ record TransactionalJobClient(
         Mono<Void> added = sink.add(tasks, () -> IntStream.range(0, tasks.size())
                 .mapToObj(i -> changes.get(i).toTaskEvent(tasks.get(i).data().type()))
                 .toList());
-        TaskListener listener = immediate.handlers().taskListener();
+        TaskListener listener = immediate.handlers().tasks().listener();
         return listener == null ? added : added.doOnSuccess(done -> listener.joined(tasks));
     }
 

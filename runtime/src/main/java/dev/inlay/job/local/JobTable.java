@@ -231,11 +231,19 @@ final class JobTable {
         return scheduled.contains(entry) ? QueuedJob.Place.SCHEDULED : QueuedJob.Place.PARKED;
     }
 
+    /** As {@link dev.inlay.job.internal.store.JobStore#parkedTargets}. It reads one queue of the concurrency keys of each method. */
     List<String> parkedTargets() {
-        return parked.keySet().stream()
-                .map(target -> JobKeys.isKeyTarget(target) ? JobKeys.anyKeyTarget(JobKeys.withoutKey(target)) : target)
-                .distinct()
-                .toList();
+        List<String> targets = new ArrayList<>();
+        for (String next = parked.ceilingKey(""); next != null; ) {
+            String method = JobKeys.withoutKey(next);
+            boolean isOfKey = JobKeys.isKeyTarget(next);
+            targets.add(isOfKey ? JobKeys.anyKeyTarget(method) : next);
+            next = isOfKey
+                    ? parked.ceilingKey(
+                            KeyRange.of(JobKeys.keyTarget(method, "")).to())
+                    : parked.higherKey(next);
+        }
+        return targets;
     }
 
     @Nullable Instant oldestParked(String target) {
@@ -255,9 +263,11 @@ final class JobTable {
         return lazily(parked.getOrDefault(target, Collections.emptyNavigableSet()));
     }
 
-    /** The targets for which entries are parked, in any order. */
-    Stream<String> targets() {
-        return parked.keySet().stream();
+    /** The targets of concurrency keys that begin with a prefix, and for which entries are parked. */
+    Stream<String> keyTargets(String prefix) {
+        return lazily(parked.tailMap(prefix).keySet())
+                .takeWhile(target -> target.startsWith(prefix))
+                .filter(JobKeys::isKeyTarget);
     }
 
     /** The own stream of a range counts all its elements first. */

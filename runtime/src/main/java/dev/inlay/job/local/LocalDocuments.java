@@ -2,6 +2,7 @@ package dev.inlay.job.local;
 
 import dev.inlay.codec.JsonCodec;
 import dev.inlay.internal.text.Sha256;
+import dev.inlay.job.internal.control.RunHistory;
 import dev.inlay.job.internal.store.DocumentStore;
 import dev.inlay.job.internal.store.KeyRange;
 import dev.inlay.job.internal.store.SchedulerDocuments;
@@ -67,12 +68,19 @@ final class LocalDocuments implements DocumentStore {
     private synchronized void put(Stored document) {
         forget(document.key());
         documents.put(document.key(), document);
-        bytes += document.content().length();
+        bytes += sizeOf(document);
+    }
+
+    /** The entries of labels are limited by the number of tasks, and must not evict the history. */
+    private static int sizeOf(Stored document) {
+        return document.key().startsWith(SchedulerDocuments.LABELS)
+                ? 0
+                : document.content().length();
     }
 
     private void forget(String key) {
         Stored removed = documents.remove(key);
-        bytes -= removed == null ? 0 : removed.content().length();
+        bytes -= removed == null ? 0 : sizeOf(removed);
     }
 
     /** By a hash, because state stores restrict the length and the characters of keys. */
@@ -92,7 +100,7 @@ final class LocalDocuments implements DocumentStore {
     }
 
     private Stream<Stored> within(KeyRange range) {
-        return documents.subMap(range.from(), range.to()).values().stream();
+        return JobTable.lazily(documents.subMap(range.from(), range.to()).values());
     }
 
     @Override
@@ -118,7 +126,7 @@ final class LocalDocuments implements DocumentStore {
         if (bytes > maxBytes) {
             Iterator<Stored> oldestFirst = within(KeyRange.of(SchedulerDocuments.RUNS))
                     // The long logs for searches give way first, so that they evict no failure.
-                    .sorted(Comparator.comparing((Stored each) -> !each.key().contains("/found/"))
+                    .sorted(Comparator.comparing((Stored each) -> !RunHistory.isForSearches(each.key()))
                             .thenComparing(Stored::expiry))
                     .toList()
                     .iterator();

@@ -119,7 +119,10 @@ final class LocalFailedTriggers implements FailedTriggerStore {
                 evicted = removeOldest(kept.method(), oldest -> isMemoryFull(oldest.method()));
                 growth.counted(QueueNames.failed(prefix, kept.method()), failed.size(kept.method()), time.now());
             }
-            return writes.write(kept.id()).then(discarded(evicted)).then(trim());
+            if (!evicted.isEmpty()) {
+                TriggerLog.evicted(kept.method(), evicted.size(), retention.bytes());
+            }
+            return writes.write(kept.id()).then(deleteStored(evicted)).then(trim());
         });
     }
 
@@ -255,7 +258,8 @@ final class LocalFailedTriggers implements FailedTriggerStore {
                                 removed.addAll(removeOldest(method, oldest -> isExcess(oldest, limits, now))));
                 setExpiry();
             }
-            return discarded(removed);
+            TriggerLog.discarded(removed.size());
+            return deleteStored(removed);
         });
     }
 
@@ -271,8 +275,7 @@ final class LocalFailedTriggers implements FailedTriggerStore {
     }
 
     /** What cannot be deleted from the storage is discarded after the next start. */
-    private Mono<Void> discarded(List<String> ids) {
-        TriggerLog.discarded(ids.size());
+    private Mono<Void> deleteStored(List<String> ids) {
         return write(ids)
                 .doOnError(error -> LOG.warn("Failed triggers cannot be deleted: {}", ErrorMessages.of(error)))
                 .onErrorComplete();

@@ -16,7 +16,8 @@ record LocalJobExport(JobStorage scheduled, StateDocuments failed, StateDocument
                         .map(kept -> new Entry(
                                 kept.job().job(),
                                 progress(kept.job()),
-                                new Failure(kept.id(), kept.failed(), kept.reason(), kept.isRetried()))));
+                                new Failure(
+                                        kept.id(), kept.method(), kept.failed(), kept.reason(), kept.isRetried()))));
     }
 
     private static Progress progress(StoredJob stored) {

@@ -33,8 +33,11 @@ record LocalJobListing(JobTable table, FailedTable failed, LocalJobMessages mess
     }
 
     private Stream<String> queuesWith(String prefix) {
+        Stream<String> targets = prefix.startsWith(QueueNames.PARKED_FOR_KEY)
+                ? table.keyTargets(QueueNames.targetOf(prefix))
+                : table.parkedTargets().stream();
         return Stream.of(
-                        table.targets().map(QueueNames::parked),
+                        targets.map(QueueNames::parked),
                         failed.methods().stream().map(method -> QueueNames.failed(prefix(), method)),
                         Stream.of(CLAIMED))
                 .flatMap(queues -> queues)

@@ -96,7 +96,7 @@ record AbsentBeans(
         Contracts contracts = runtime.client(Contracts.class);
         // The parameters of an interface may have other names than those of its class, so they are bound by position.
         if (hasClass) {
-            registry.setStamp(name, contracts.stampOf(JobContracts.ofTask(job, definition, arguments)));
+            registry.tasks().setStamp(name, contracts.stampOf(JobContracts.ofTask(job, definition, arguments)));
         }
         if (!properties().isolated()) {
             contracts.undeclared().subscribe(whenRead -> warnWithoutWorker(job, name, contracts));

@@ -5,7 +5,7 @@ import dev.inlay.job.Durable;
 import dev.inlay.job.TaskFailure;
 import dev.inlay.job.internal.run.FailureMethod;
 import dev.inlay.job.internal.run.JobRegistry;
-import dev.inlay.spring.internal.Mocks;
+import dev.inlay.spring.internal.MockClasses;
 import java.lang.reflect.Type;
 import java.util.List;
 import java.util.stream.Collectors;
@@ -38,7 +38,7 @@ final class FailureMethods {
     /** The mock of an interface has only the methods of that interface. */
     private static boolean isHiddenByMock(String name, ProxyRecorder.Target method, List<ProxyRecorder.Target> all) {
         return named(name, method, all).isEmpty()
-                && method.job().method().bean().getClass().getName().contains(Mocks.MARK);
+                && MockClasses.isGenerated(method.job().method().bean().getClass());
     }
 
     private static ProxyRecorder.Target find(String name, ProxyRecorder.Target method, List<ProxyRecorder.Target> all) {

@@ -87,6 +87,7 @@ public final class JobMethods implements MethodKind<Job>, BeanFactoryAware {
                     configure(runtime);
                     TargetChoice none = new TargetChoice(new InjectedBean(factory()), false);
                     runtime.client(JobRegistry.class)
+                            .tasks()
                             .setRecorder(new ProxyRecorder(List.of(), none, absentBeans(runtime)));
                 }
             }
@@ -129,7 +130,8 @@ public final class JobMethods implements MethodKind<Job>, BeanFactoryAware {
         registry.setKeepsArguments(history.arguments());
         registry.setHistory(
                 new HistoryLimits(history.maxAge(), history.maxSize().toBytes()));
-        registry.ownKeys()
+        registry.tasks()
+                .ownKeys()
                 .setFollowed(Boolean.TRUE.equals(
                         factory.getBean(InlayProperties.class).jobs().followOwnKey()));
         factory.getBeanProvider(StoredContext.class).ifAvailable(registry::setContext);

@@ -115,7 +115,7 @@ final class JobRegistration {
         targets.stream()
                 .filter(target -> target.definition().jobs().isEmpty())
                 .forEach(target -> recorder.prepare(target.job().beanClass()));
-        registry.setRecorder(recorder);
+        registry.tasks().setRecorder(recorder);
         beans.getBeanProvider(MeterRegistry.class)
                 .ifUnique(meters -> JobMeters.bind(registry, new MethodStatuses(client, inspection, time), meters));
         selection.warnOfUnused(configurable);

@@ -8,9 +8,7 @@ import dev.inlay.job.internal.control.JobInspection;
 import dev.inlay.time.TimeSource;
 import java.time.Duration;
 import java.util.Map;
-import java.util.Set;
 import java.util.concurrent.atomic.AtomicBoolean;
-import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -27,17 +25,28 @@ final class MethodStatuses {
     private static final Duration MAX_WAIT = Duration.ofMillis(500);
     private static final Duration TIMEOUT = Duration.ofSeconds(30);
 
+    /** A count reads each failed trigger, and a retention can keep millions. From this many on, they are counted less often. */
+    private static final long MANY_FAILED = 10_000;
+
+    private static final Duration MAX_AGE_OF_MANY = Duration.ofMinutes(5);
+
     private final JobClient jobs;
     private final JobInspection inspection;
     private final RateLimit refreshes;
+    private final RateLimit longCounts;
+    private final RateLimit warnings;
     private final AtomicBoolean isReading = new AtomicBoolean();
     private volatile Map<String, JobMethodStatus> latest = Map.of();
-    private volatile Map<String, Long> failed = Map.of();
+
+    /** Null unless the latest count has succeeded. */
+    private volatile @Nullable Map<String, Long> failed;
 
     MethodStatuses(JobClient jobs, JobInspection inspection, TimeSource time) {
         this.inspection = inspection;
         this.jobs = jobs;
         this.refreshes = new RateLimit(MAX_AGE, time);
+        this.longCounts = new RateLimit(MAX_AGE_OF_MANY, time);
+        this.warnings = new RateLimit(Duration.ofHours(1), time);
     }
 
     /** Null if the store cannot be read. While the store is slow, and on an event loop, the result is that of the previous read. */
@@ -50,26 +59,41 @@ final class MethodStatuses {
 
     /** The number of failed triggers of a method; null as for {@link #get}. */
     @Nullable Long failed(String method) {
-        return get(method) == null ? null : failed.get(method);
+        boolean isKnown = get(method) != null;
+        Map<String, Long> counts = failed;
+        return isKnown && counts != null ? counts.getOrDefault(method, 0L) : null;
     }
 
-    /** A scheduler of an earlier release cannot count them, but has the other values. */
-    private Mono<Void> countFailed(Set<String> methods) {
+    /** Never fails, because the other gauges need no count. A scheduler of an earlier release has none. */
+    private Mono<Void> countFailed(Scheduler realTime) {
+        Map<String, Long> last = failed;
+        boolean areMany = last != null
+                && last.values().stream().mapToLong(Long::longValue).sum() >= MANY_FAILED;
+        if (!longCounts.tryAcquire() && areMany) {
+            return Mono.empty();
+        }
         return inspection
                 .countFailed()
-                .map(counts ->
-                        methods.stream().collect(Collectors.toMap(name -> name, name -> counts.getOrDefault(name, 0L))))
-                .onErrorReturn(Map.of())
+                .timeout(TIMEOUT, realTime)
                 .doOnNext(counts -> failed = counts)
+                .doOnError(this::countHasFailed)
+                .onErrorComplete()
                 .then();
+    }
+
+    private void countHasFailed(Throwable error) {
+        failed = null;
+        if (warnings.tryAcquire()) {
+            LOG.warn("The gauge inlay.jobs.failed has no value: {}", ErrorMessages.of(error));
+        }
     }
 
     private void refresh() {
         Scheduler realTime = TimeSource.system().scheduler();
         Mono<Void> read = jobs.methods()
                 .collectMap(JobMethodStatus::name)
-                .delayUntil(statuses -> countFailed(statuses.keySet()))
                 .timeout(TIMEOUT, realTime)
+                .delayUntil(statuses -> countFailed(realTime))
                 .doOnError(
                         error -> LOG.debug("The state of the job methods cannot be read: {}", ErrorMessages.of(error)))
                 .onErrorReturn(Map.of())

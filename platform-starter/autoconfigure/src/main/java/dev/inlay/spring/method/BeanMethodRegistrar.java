@@ -7,7 +7,7 @@ import dev.inlay.internal.call.WorkAdmission;
 import dev.inlay.internal.kotlin.KotlinMethods;
 import dev.inlay.job.Durable;
 import dev.inlay.spring.internal.CreatedBeanTypes;
-import dev.inlay.spring.internal.Mocks;
+import dev.inlay.spring.internal.MockClasses;
 import dev.inlay.spring.internal.VirtualThreads;
 import dev.inlay.time.internal.DetachedThreads;
 import dev.inlay.time.internal.ElasticScheduler;
@@ -84,7 +84,7 @@ public final class BeanMethodRegistrar
             if (type != null) {
                 searched.add(ClassUtils.getUserClass(type));
                 for (MethodKind<?> kind : kinds) {
-                    if (kind.annotation() == Durable.class && type.getName().contains(Mocks.MARK)) {
+                    if (kind.annotation() == Durable.class && MockClasses.isGenerated(type)) {
                         mocks.put(bean, type);
                     } else if (annotations.mayHave(type, kind.annotation())) {
                         addMethods(bean, type, kind, method -> method);

@@ -10,7 +10,7 @@ import java.util.Collections;
 import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
-/** One call of {@code enqueue}, and what has become of it. Guarded by its {@link TaskLog}. */
+/** One call of {@code enqueue}, and its state. Guarded by its {@link TaskLog}. */
 final class TaskEntry {
 
     private static final int MAX_SHOWN_CHARACTERS = 300;
@@ -19,7 +19,7 @@ final class TaskEntry {
         REFUSED("enqueue has failed"),
         UNCOMMITTED("its transaction has not committed"),
         ROLLED_BACK("its transaction was rolled back"),
-        STORING("the scheduler has not stored it yet"),
+        STORING(""),
         DROPPED("another task had its key"),
         REPLACED("a later task with its key has replaced it"),
         STORED("");
@@ -54,9 +54,13 @@ final class TaskEntry {
         this.time = time;
     }
 
-    /** A test sees the tasks of its own transaction, as it sees the rows. */
+    /**
+     * A test sees the tasks of its own transaction, as it sees the rows. A committed task counts also if the scheduler is slow to get it, or
+     * {@code assertNotEnqueued} would pass.
+     */
     boolean isEnqueued() {
         return state == State.STORED
+                || isOnItsWay()
                 || (state == State.UNCOMMITTED && isInOwnTransaction != null && isInOwnTransaction.getAsBoolean());
     }
 

@@ -48,7 +48,7 @@ public final class TestTasks {
         this.registry = runtime.client(JobRegistry.class);
         this.jobs = runtime.client(JobClient.class);
         this.log = new TaskLog(runtime.client(JobChanges.class).time());
-        registry.setTaskListener(log);
+        registry.tasks().setListener(log);
     }
 
     /**
@@ -100,7 +100,7 @@ public final class TestTasks {
      * @throws AssertionError if there is no such task, or several. The message lists the tasks of the test
      */
     public <T> EnqueuedTask assertEnqueued(Class<T> type, TaskCall<T> call) {
-        Recorded expected = registry.record(type, call);
+        Recorded expected = registry.tasks().record(type, call);
         return assertCount(1, expected, entry -> true, "").get(0);
     }
 
@@ -116,7 +116,7 @@ public final class TestTasks {
      * @throws AssertionError if there is no such task, or several. The message lists the tasks of the test
      */
     public <T> EnqueuedTask assertEnqueued(Class<T> type, TaskCall<T> call, TaskOptions options) {
-        Recorded expected = registry.record(type, call);
+        Recorded expected = registry.tasks().record(type, call);
         return assertCount(1, expected, entry -> entry.has(options), " with " + options)
                 .get(0);
     }
@@ -130,7 +130,7 @@ public final class TestTasks {
      * @throws AssertionError if there is such a task. The message lists the tasks of the test
      */
     public <T> void assertNotEnqueued(Class<T> type, TaskCall<T> call) {
-        assertCount(0, registry.record(type, call), entry -> true, "");
+        assertCount(0, registry.tasks().record(type, call), entry -> true, "");
     }
 
     private List<EnqueuedTask> assertCount(

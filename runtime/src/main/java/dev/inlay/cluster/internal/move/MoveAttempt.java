@@ -130,7 +130,7 @@ final class MoveAttempt {
             return copy.apply(List.of());
         }
         return components.with(ClusterStore.class, manifest, former -> refusals.requireNoFormerMembers(former)
-                .then(copy.apply(List.of(new ClusterJobExport(jobsOf(former), app, time))))
+                .then(copy.apply(List.of(new ClusterJobExport(jobsOf(former), app))))
                 .delayUntil(record -> refusals.requireNoFormerMembers(former))
                 .delayUntil(record -> former.list()
                         // Otherwise the cluster was on another server, and the warning is due.

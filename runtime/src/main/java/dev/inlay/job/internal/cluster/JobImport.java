@@ -5,6 +5,7 @@ import dev.inlay.app.JobMessages;
 import dev.inlay.component.AppIdentity;
 import dev.inlay.internal.schedule.Progress;
 import dev.inlay.job.internal.delivery.JobCreation;
+import dev.inlay.job.internal.run.TaskData;
 import dev.inlay.job.internal.store.DocumentStore;
 import dev.inlay.job.internal.store.FailedJobs;
 import dev.inlay.job.internal.store.JobExport.Entry;
@@ -63,7 +64,9 @@ public record JobImport(JobStore store, AppIdentity app) {
                 entry.progress(),
                 NamedJob.newBuilder()
                         .setName(entry.job().key().name())
-                        .setMetadata(metadata(entry))
+                        .setMetadata(JobKeys.withConcurrencyKey(
+                                metadata(entry),
+                                TaskData.concurrencyKeyOf(job.getData().getTypeUrl())))
                         .setJob(job.toBuilder().clearData())
                         .build(),
                 job.getData().getSerializedSize());
@@ -72,10 +75,11 @@ public record JobImport(JobStore store, AppIdentity app) {
             return store.create(trigger, false, data, false).then();
         }
         Trigger retry = asRetry(trigger, failure);
+        Trigger ofMethod = retry.withTarget(JobKeys.methodTarget(retry.target(), failure.method()));
         return failure.isRetried()
                 ? store.create(retry, false, data, true).then()
                 : store.create(retry, true, data, true)
-                        .then(Mono.defer(() -> store.fail(retry, null, failure.time(), failure.reason())));
+                        .then(Mono.defer(() -> store.fail(ofMethod, null, failure.time(), failure.reason())));
     }
 
     /** The retry of a failed trigger, before the attempt that {@link JobStore#fail} counts. */

@@ -24,6 +24,9 @@ public final class LabelIndex {
     /** A younger entry may belong to a task that is not committed yet, or that waits in the outbox. */
     private static final Duration MIN_AGE = Duration.ofDays(1);
 
+    /** A local store has the entries in memory. It gets each task from its own process, whose outbox writes the entry again. */
+    private static final Duration MIN_AGE_IN_MEMORY = Duration.ofSeconds(10);
+
     private static final int NAME_DIGITS = 16;
 
     /** @param task its name */
@@ -52,6 +55,7 @@ public final class LabelIndex {
 
     /** The keys are hashes, so a random key gives a fair sample, and no instance has to remember where it was. */
     private static Mono<Void> sweep(ApplicationStore store, int size, Instant now) {
+        Instant young = now.minus(store.jobs().isLocal() ? MIN_AGE_IN_MEMORY : MIN_AGE);
         KeyRange all = store.all(SchedulerDocuments.LABELS);
         String from = all.from()
                 + HexFormat.of().toHexDigits(ThreadLocalRandom.current().nextInt());
@@ -62,7 +66,7 @@ public final class LabelIndex {
                         .read(new KeyRange(all.from(), from), size)
                         .flatMapIterable(rest -> rest))
                 .take(size)
-                .filter(entry -> decode(entry).written().isBefore(now.minus(MIN_AGE)))
+                .filter(entry -> decode(entry).written().isBefore(young))
                 .concatMap(entry -> new TaskLookup(store)
                         .named(decode(entry).task())
                         .hasElements()

@@ -1,6 +1,7 @@
 package dev.inlay.job.internal.control;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
+import com.fasterxml.jackson.annotation.JsonUnwrapped;
 import dev.inlay.job.JobRun;
 import dev.inlay.job.internal.store.DocumentStore;
 import dev.inlay.job.internal.store.KeyRange;
@@ -30,7 +31,7 @@ import reactor.core.publisher.Mono;
  *
  * <p>A third log has a short line for each success of a task with a key or a label, so that a search finds the task for longer.
  */
-final class RunHistory {
+public final class RunHistory {
 
     /** A smaller segment is extended. That writes it again, so the size is small. */
     private static final int MIN_SEGMENT = 4 << 10;
@@ -53,6 +54,10 @@ final class RunHistory {
         OTHER,
         FOUND;
 
+        String folder() {
+            return "/" + name().toLowerCase(Locale.ROOT) + "/";
+        }
+
         long maxBytes(HistoryLimits limits) {
             return this == FOUND ? limits.maxBytes() * 10 : limits.maxBytes() / 2;
         }
@@ -73,10 +78,18 @@ final class RunHistory {
             Duration duration,
             @Nullable TaskText task) {
 
+        Instant ended() {
+            return started.plus(duration);
+        }
+
         boolean hasSucceeded() {
             return state == null || state == JobRun.State.SUCCEEDED;
         }
     }
+
+    /** A line of the other logs. */
+    @JsonInclude(JsonInclude.Include.NON_NULL)
+    record Line(@JsonUnwrapped JobRun run, @Nullable TaskText task) {}
 
     private record LogOfMethod(String method, Log log) {}
 
@@ -88,7 +101,13 @@ final class RunHistory {
 
     /** What the keys of the segments begin with. */
     static String log(ApplicationStore store, String method, Log log) {
-        return store.key(SchedulerDocuments.RUNS, method) + "/" + log.name().toLowerCase(Locale.ROOT) + "/";
+        return store.key(SchedulerDocuments.RUNS, method) + log.folder();
+    }
+
+    /** Whether a segment has only successes that are also in another log for a while. A store that is full deletes those first. */
+    public static boolean isForSearches(String segment) {
+        String folder = Log.FOUND.folder();
+        return segment.startsWith(folder, segment.length() - OFFSET_DIGITS - folder.length());
     }
 
     /** The method of a log or of a segment. */
@@ -128,15 +147,14 @@ final class RunHistory {
                 byLog.computeIfAbsent(log, absent -> new ArrayList<>()).add(line);
         for (JobRun run : runs) {
             TaskText text = texts.get(run.id());
-            String line = SchedulerDocuments.encode(run);
-            if (text != null && text.hasKeyOrLabel()) {
+            boolean isIndexed = text != null && text.hasKeyOrLabel();
+            if (isIndexed) {
                 add.accept(
                         new LogOfMethod(run.method(), Log.FOUND),
                         SchedulerDocuments.encode(new Success(
                                 run.id(), run.job(), null, run.attempt(), run.started(), run.duration(), text)));
-            } else if (text != null) {
-                line = line.substring(0, line.length() - 1) + ",\"task\":" + SchedulerDocuments.encode(text) + "}";
             }
+            String line = SchedulerDocuments.encode(new Line(run, isIndexed ? null : text));
             add.accept(new LogOfMethod(run.method(), isFailure(run) ? Log.FAILED : Log.OTHER), line);
         }
         return Flux.fromIterable(byLog.entrySet())
@@ -193,8 +211,8 @@ final class RunHistory {
     private static boolean canExtend(DocumentStore.Document segment, HistoryLimits limits, Instant now) {
         String lines = segment.content();
         return lines.length() < Math.min(MIN_SEGMENT, maxSegment(limits))
-                && endOf(SchedulerDocuments.decode(
-                                segment.key(), lines.substring(0, lines.indexOf('\n')), JobRun.class))
+                && SchedulerDocuments.decode(segment.key(), lines.substring(0, lines.indexOf('\n')), Success.class)
+                        .ended()
                         .isAfter(now.minus(limits.maxAge().dividedBy(8)));
     }
 

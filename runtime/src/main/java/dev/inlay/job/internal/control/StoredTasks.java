@@ -297,7 +297,7 @@ final class StoredTasks {
     }
 
     private String methodOf(JobListing.Listed job, JobKey key) {
-        if (job.queue().startsWith(QueueNames.failed(store.failedPrefix(), ""))) {
+        if (QueueNames.isFailedOfMethod(job.queue())) {
             return QueueNames.methodOfFailed(job.queue());
         }
         String named = FailedJobs.methodOf(key);

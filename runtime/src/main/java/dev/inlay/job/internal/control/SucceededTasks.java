@@ -88,7 +88,7 @@ record SucceededTasks(ApplicationStore store, TaskFilter filter) {
                 run.job(),
                 method,
                 TaskState.SUCCEEDED,
-                run.started().plus(run.duration()),
+                run.ended(),
                 run.attempt() - 1,
                 text.key() == null ? TaskNames.keyOf(run.job()) : text.key(),
                 text.label(),

@@ -4,7 +4,6 @@ import dev.inlay.error.ErrorMessages;
 import dev.inlay.internal.concurrent.Limiter;
 import dev.inlay.internal.concurrent.QueueLimit;
 import dev.inlay.internal.concurrent.RateLimit;
-import dev.inlay.internal.schedule.TriggerRule;
 import dev.inlay.job.internal.store.JobStore;
 import dev.inlay.job.internal.store.SchedulerDocuments;
 import dev.inlay.job.internal.store.StoreException;
@@ -200,8 +199,7 @@ final class ConcurrencyKeys {
                         method.reserved = reserved;
                     }
                     method.takenKeys = running.size();
-                    return replace(key, stored, new Holders(holders))
-                            .filter(Boolean::booleanValue)
+                    return SchedulerDocuments.replace(store.documents(), key, stored, new Holders(holders))
                             .doOnNext(written -> method.reserved = reserved)
                             .map(written -> turns);
                 }));
@@ -218,13 +216,6 @@ final class ConcurrencyKeys {
                 .filterWhen(entry ->
                         replicas.contains(entry.getKey()) ? Mono.just(true) : store.isRegistered(entry.getKey()))
                 .collectMap(Map.Entry::getKey, Map.Entry::getValue, TreeMap::new);
-    }
-
-    private Mono<Boolean> replace(String key, String stored, Holders holders) {
-        String content = SchedulerDocuments.encode(holders);
-        return content.equals(stored)
-                ? Mono.just(true)
-                : store.documents().write(key, stored, content, TriggerRule.NEVER);
     }
 
     private static Map<String, Integer> sum(Stream<Map<String, Integer>> counts) {

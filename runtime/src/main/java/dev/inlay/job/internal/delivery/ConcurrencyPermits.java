@@ -1,6 +1,5 @@
 package dev.inlay.job.internal.delivery;
 
-import dev.inlay.internal.schedule.TriggerRule;
 import dev.inlay.job.internal.store.JobStore;
 import dev.inlay.job.internal.store.SchedulerDocuments;
 import java.util.HashMap;
@@ -118,13 +117,8 @@ final class ConcurrencyPermits {
                     if (granted > 0) {
                         next.put(own, granted);
                     }
-                    String content = SchedulerDocuments.encode(new Holders(next));
-                    return content.equals(stored)
-                            ? Mono.just(granted)
-                            : store.documents()
-                                    .write(key, stored, content, TriggerRule.NEVER)
-                                    .filter(Boolean::booleanValue)
-                                    .map(written -> granted);
+                    return SchedulerDocuments.replace(store.documents(), key, stored, new Holders(next))
+                            .map(written -> granted);
                 }));
     }
 }

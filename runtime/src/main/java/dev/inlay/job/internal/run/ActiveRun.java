@@ -240,6 +240,12 @@ public final class ActiveRun implements JobContext {
         return Mono.error(error);
     }
 
+    /** The stack trace of the error with which {@link #execute} has failed. It is formatted once, unless it is no failure of the method. */
+    String traceOf(Throwable error) {
+        String known = failure;
+        return known == null ? FailureText.of(error) : known;
+    }
+
     /** Null unless it has started. While it runs, it has no duration, so that it changes only with its progress and its log. */
     @Nullable JobRun snapshot(String instance, long maxLogSize) {
         Instant start = started;

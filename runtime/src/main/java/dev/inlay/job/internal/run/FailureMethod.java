@@ -34,6 +34,10 @@ public record FailureMethod(JobDefinition method, int arguments, Function<TaskFa
 
     private static final Logger LOG = LoggerFactory.getLogger(FailureMethod.class);
     private static final Duration RETRY_INTERVAL = Duration.ofSeconds(1);
+
+    /** A file that cannot be written, or memory that is full, may recover. A call that is too large never fits, so there is a limit. */
+    private static final int RETRIES_AFTER_REFUSAL = 10;
+
     private static final int MAX_MESSAGE = 1000;
 
     /**
@@ -43,16 +47,16 @@ public record FailureMethod(JobDefinition method, int arguments, Function<TaskFa
      */
     Mono<Void> enqueue(JobRegistry registry, ActiveRun run, byte[] data, Throwable failure, TimeSource time) {
         return Mono.defer(() -> registry.scheduler().schedule(task(registry, run, data, failure), false))
-                .retryWhen(Retry.fixedDelay(Long.MAX_VALUE, RETRY_INTERVAL)
-                        .filter(error -> mayPass(error) && !registry.isShuttingDown())
-                        .scheduler(time.scheduler()))
+                .retryWhen(retries(Long.MAX_VALUE, Reason.UNAVAILABLE, registry, time))
+                .retryWhen(retries(RETRIES_AFTER_REFUSAL, Reason.FAILED, registry, time))
                 .onErrorResume(error -> {
-                    if (mayPass(error)) {
+                    if (registry.isShuttingDown()
+                            && (hasReason(error, Reason.UNAVAILABLE) || hasReason(error, Reason.FAILED))) {
                         return Mono.error(new UndeliveredException(error));
                     }
                     if (!hasReason(error, Reason.EXISTS)) {
                         LOG.error(
-                                "The job '{}' has failed for good, but the call of '{}' cannot be stored: {}",
+                                "The job '{}' has failed for good, but the call of '{}' cannot be stored (cure: retry the failed trigger): {}",
                                 run.name(),
                                 method.name(),
                                 ErrorMessages.of(error));
@@ -61,8 +65,11 @@ public record FailureMethod(JobDefinition method, int arguments, Function<TaskFa
                 });
     }
 
-    private static boolean mayPass(Throwable error) {
-        return hasReason(error, Reason.UNAVAILABLE);
+    private static Retry retries(long count, Reason reason, JobRegistry registry, TimeSource time) {
+        return Retry.fixedDelay(count, RETRY_INTERVAL)
+                .filter(error -> hasReason(error, reason) && !registry.isShuttingDown())
+                .onRetryExhaustedThrow((spec, last) -> last.failure())
+                .scheduler(time.scheduler());
     }
 
     private static boolean hasReason(Throwable error, Reason reason) {
@@ -80,7 +87,7 @@ public record FailureMethod(JobDefinition method, int arguments, Function<TaskFa
                 "0s",
                 null,
                 null,
-                new JobData(registry.stamp(method, type), argumentsFor(run, data, failure)),
+                new JobData(registry.tasks().stamp(method, type), argumentsFor(run, data, failure)),
                 method.policy().fallback());
     }
 
@@ -95,7 +102,7 @@ public record FailureMethod(JobDefinition method, int arguments, Function<TaskFa
                 run.attempt(),
                 failure.getClass().getName(),
                 FailureText.shorten(Objects.requireNonNullElse(failure.getMessage(), ""), MAX_MESSAGE),
-                FailureText.of(failure))));
+                run.traceOf(failure))));
         return JsonText.list(all);
     }
 }

@@ -5,7 +5,6 @@ import dev.inlay.internal.contract.ContractEntry;
 import dev.inlay.internal.contract.ContractReader;
 import dev.inlay.job.JobMethodStatus;
 import dev.inlay.job.JobRun;
-import dev.inlay.job.TaskCall;
 import dev.inlay.job.internal.control.ControlCall;
 import dev.inlay.job.internal.control.HistoryLimits;
 import dev.inlay.job.internal.control.JobControl;
@@ -38,7 +37,6 @@ import org.jspecify.annotations.Nullable;
 import reactor.core.Disposable;
 import reactor.core.Disposables;
 import reactor.core.publisher.Mono;
-import reactor.core.scheduler.Schedulers;
 import reactor.util.context.ContextView;
 
 /** The job methods and handlers of this instance. The starter gets it as a client of the runtime, and fills it before jobs start. Thread-safe. */
@@ -52,20 +50,18 @@ public final class JobRegistry {
     private final TimeSource time;
     private final NameTable<Handler> handlers = new NameTable<>();
     private final Map<String, MethodRunner> methods = new ConcurrentHashMap<>();
-    private final Map<String, String> stampsWithoutBean = new ConcurrentHashMap<>();
+
     private final FormerNames formerNames = new FormerNames();
     private final List<Consumer<JobRun>> listeners = new CopyOnWriteArrayList<>();
     private final Disposable.Swap nextOffer = Disposables.swap();
     private final DeclaredRetention retention;
+    private final TaskEnqueuing tasks;
     private final Map<String, FailureMethod> failureMethods = new ConcurrentHashMap<>();
-    private final OwnKeys ownKeys = new OwnKeys();
-    private final SchedulerSupport support;
-    private volatile @Nullable TaskRecorder recorder;
-    private volatile @Nullable TaskListener taskListener;
+
     private volatile @Nullable StoredContext context;
     private volatile @Nullable HistoryLimits history;
     private volatile @Nullable RunReporter reporter;
-    private @Nullable LabelReporter labels;
+
     private volatile boolean keepsArguments;
     private volatile boolean isStopped;
     private volatile boolean isShuttingDown;
@@ -76,7 +72,7 @@ public final class JobRegistry {
         this.scheduler = scheduler;
         this.time = time;
         this.retention = new DeclaredRetention(this, time);
-        this.support = new SchedulerSupport(this, scheduler, time);
+        this.tasks = new TaskEnqueuing(this, time);
     }
 
     /** Adds a method whose data are read without a check. */
@@ -103,12 +99,12 @@ public final class JobRegistry {
         return !failureMethods.isEmpty() && failureMethods.containsKey(methodNameOf(task));
     }
 
-    public OwnKeys ownKeys() {
-        return ownKeys;
+    public TaskEnqueuing tasks() {
+        return tasks;
     }
 
-    public SchedulerSupport support() {
-        return support;
+    @Nullable MethodRunner runnerOf(String method) {
+        return methods.get(method);
     }
 
     JobScheduler scheduler() {
@@ -158,19 +154,6 @@ public final class JobRegistry {
         handlers.putForPrefix(prefix, new Handler(null, function));
     }
 
-    public void setRecorder(TaskRecorder recorder) {
-        this.recorder = recorder;
-    }
-
-    public void setTaskListener(TaskListener listener) {
-        this.taskListener = listener;
-    }
-
-    /** Null outside of tests. */
-    public @Nullable TaskListener taskListener() {
-        return taskListener;
-    }
-
     public void setContext(StoredContext context) {
         this.context = context;
     }
@@ -190,21 +173,6 @@ public final class JobRegistry {
 
     public DeclaredRetention retention() {
         return retention;
-    }
-
-    /** Created on demand, as the reporter of runs is. */
-    public synchronized LabelReporter labels() {
-        LabelReporter current = labels;
-        if (current == null) {
-            current = new LabelReporter(this, time);
-            labels = current;
-        }
-        return current;
-    }
-
-    /** See {@link LabelReporter#flush}. */
-    public synchronized Mono<Void> flushLabels() {
-        return labels == null ? Mono.empty() : labels.flush();
     }
 
     /** @param listener gets each run of this instance when it has ended, and must not block */
@@ -248,54 +216,6 @@ public final class JobRegistry {
     /** In their order. */
     public Set<String> methodNames() {
         return new TreeSet<>(methods.keySet());
-    }
-
-    /** Subscribes to work that records calls of the type. Leaves an event loop if the first call has to read class files. */
-    public <R> Mono<R> recording(Class<?> type, Function<ContextView, Mono<R>> work) {
-        return Mono.deferContextual(caller -> {
-            TaskRecorder current = recorder;
-            return current != null && Schedulers.isInNonBlockingThread() && current.needsSearch(type)
-                    ? Mono.defer(() -> {
-                                current.search(type);
-                                return work.apply(caller);
-                            })
-                            .subscribeOn(Schedulers.boundedElastic())
-                    : work.apply(caller);
-        });
-    }
-
-    /** For a function that {@link #record} gets only in a wrapper. */
-    public void checkCall(Class<?> type, Class<?> function) {
-        TaskRecorder current = recorder;
-        if (current != null) {
-            current.check(type, function);
-        }
-    }
-
-    public <T> TaskRecorder.Recorded record(Class<T> type, TaskCall<T> call) {
-        TaskRecorder current = recorder;
-        if (current == null) {
-            throw new IllegalArgumentException(
-                    "no bean of the type " + type.getSimpleName()
-                            + " has a method with @Durable, or the beans are still being created (cure: annotate the method"
-                            + " that the task calls; enqueue in an ApplicationRunner instead of a constructor or @PostConstruct)");
-        }
-        return current.record(type, call);
-    }
-
-    /** Adds to the type of a task's data which version of its method has recorded the call. */
-    public String stamp(JobDefinition method, String dataType) {
-        MethodRunner runner = methods.get(method.name());
-        if (runner != null) {
-            return runner.arguments().stamp(dataType);
-        }
-        String stamp = stampsWithoutBean.get(method.name());
-        return stamp == null ? dataType : DataTypes.withStamp(dataType, stamp);
-    }
-
-    /** For a method that this instance enqueues without having its bean. */
-    public void setStamp(String method, String stamp) {
-        stampsWithoutBean.put(method, stamp);
     }
 
     public Map<String, String> captureContext(ContextView caller) {
@@ -413,7 +333,7 @@ public final class JobRegistry {
     /** Between two tests. */
     public Mono<Void> reset() {
         return withReporter(RunReporter::reset)
-                .doOnSuccess(done -> Optional.ofNullable(taskListener).ifPresent(TaskListener::clear))
+                .doOnSuccess(done -> Optional.ofNullable(tasks.listener()).ifPresent(TaskListener::clear))
                 .doOnSuccess(done -> methods.values().forEach(MethodRunner::reset));
     }
 

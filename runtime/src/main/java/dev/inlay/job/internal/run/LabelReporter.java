@@ -6,9 +6,7 @@ import dev.inlay.internal.concurrent.QueueLimit;
 import dev.inlay.internal.concurrent.RateLimit;
 import dev.inlay.job.internal.control.ControlCall;
 import dev.inlay.job.internal.control.LabelIndex;
-import dev.inlay.job.internal.control.TaskText;
 import dev.inlay.job.internal.trigger.SearchTags;
-import dev.inlay.job.internal.trigger.TaskNames;
 import dev.inlay.time.TimeSource;
 import java.time.Duration;
 import org.slf4j.Logger;
@@ -16,7 +14,7 @@ import org.slf4j.LoggerFactory;
 import reactor.core.publisher.Mono;
 
 /** Sends the entries of the {@link LabelIndex} to the scheduler. No task waits for that. Thread-safe. */
-public final class LabelReporter {
+final class LabelReporter {
 
     private static final Logger LOG = LoggerFactory.getLogger(LabelReporter.class);
 
@@ -44,12 +42,8 @@ public final class LabelReporter {
                 .build();
     }
 
-    /** Has no effect unless the job is a task with both a key and a label. */
-    public void add(String job, String dataType) {
-        String label = TaskNames.hasKey(job) ? TaskText.labelOf(job, dataType) : null;
-        if (label != null) {
-            entries.add(new LabelIndex.Entry(job, SearchTags.of(label))).subscribe(null, this::warn);
-        }
+    void add(String task, String label) {
+        entries.add(new LabelIndex.Entry(task, SearchTags.of(label))).subscribe(null, this::warn);
     }
 
     private void warn(Throwable error) {
@@ -61,7 +55,7 @@ public final class LabelReporter {
     }
 
     /** Waits for the entries that were added, unless they are a long backlog. Never fails. */
-    public Mono<Void> flush() {
+    Mono<Void> flush() {
         return entries.flush().timeout(FLUSH_TIMEOUT, Mono.empty(), time.scheduler());
     }
 }

@@ -206,7 +206,7 @@ public final class MethodRunner {
         Outcome.RetryDecision retry = definition.policy().after(run.attempt(), failure);
         boolean mayBeLast = retry == null || retry.delay() == null;
         return new OutcomeException(new Outcome(
-                Outcome.Kind.FAILED, FailureText.summary(failure), retry, mayBeLast ? FailureText.of(failure) : ""));
+                Outcome.Kind.FAILED, FailureText.summary(failure), retry, mayBeLast ? run.traceOf(failure) : ""));
     }
 
     private void warnOfOtherScheduler() {

@@ -103,7 +103,7 @@ final class RunReporter {
                 : null;
         if (result != null && result.state() == JobRun.State.FAILED) {
             // The instance that has enqueued the task may have crashed before it could do so.
-            registry.labels().add(run.name(), data.type());
+            registry.tasks().indexLabel(run.name(), data.type());
         }
         synchronized (this) {
             if (active.remove(run) && result != null && registry.history().maxBytes() > 0) {

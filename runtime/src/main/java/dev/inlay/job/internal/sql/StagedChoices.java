@@ -6,7 +6,7 @@ import dev.inlay.job.OnDuplicate;
 import dev.inlay.job.TaskReceipt;
 import dev.inlay.job.internal.store.QueueNames;
 import dev.inlay.job.internal.store.QueuedJob;
-import dev.inlay.job.internal.trigger.Duplicates;
+import dev.inlay.job.internal.trigger.DuplicateRule;
 import dev.inlay.job.internal.trigger.Micros;
 import dev.inlay.job.internal.trigger.Trigger;
 import java.sql.SQLException;
@@ -106,7 +106,7 @@ final class StagedChoices {
         if (holder == null) {
             return true;
         }
-        TaskReceipt.Outcome outcome = Duplicates.outcome(choice, holder.isClaimed());
+        TaskReceipt.Outcome outcome = DuplicateRule.outcome(choice, holder.isClaimed());
         return outcome == TaskReceipt.Outcome.REPLACED
                 ? holder.created() <= created
                 : outcome != TaskReceipt.Outcome.DROPPED;

@@ -12,8 +12,11 @@ public interface JobExport {
     /** @param failure null unless it is one of the {@link FailedJobs} */
     record Entry(Job job, Progress progress, @Nullable Failure failure) {}
 
-    /** @param isRetried whether the trigger is due again */
-    record Failure(String id, Instant time, String reason, boolean isRetried) {}
+    /**
+     * @param method whose retention applies
+     * @param isRetried whether the trigger is due again
+     */
+    record Failure(String id, String method, Instant time, String reason, boolean isRetried) {}
 
     /** One of the {@link SchedulerDocuments}. */
     record Document(String key, String content, Instant expiry) {}

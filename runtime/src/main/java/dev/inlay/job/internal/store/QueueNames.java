@@ -71,8 +71,13 @@ public final class QueueNames {
         return FAILED + prefix.substring(JobKeys.FAILED.length()) + method;
     }
 
+    /** Whether it is a result of {@link #failed}. */
+    public static boolean isFailedOfMethod(String queue) {
+        return queue.startsWith(FAILED);
+    }
+
     public static boolean isFailed(String queue) {
-        return queue.startsWith(FAILED) || queue.startsWith(FORMER_FAILED);
+        return isFailedOfMethod(queue) || queue.startsWith(FORMER_FAILED);
     }
 
     /** The first argument of {@link #failed}. */

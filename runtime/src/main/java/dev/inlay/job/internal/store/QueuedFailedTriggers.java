@@ -1,5 +1,6 @@
 package dev.inlay.job.internal.store;
 
+import dev.inlay.error.ErrorMessages;
 import dev.inlay.internal.schedule.Retention;
 import dev.inlay.internal.schedule.TriggerLog;
 import dev.inlay.internal.schedule.TriggerRule;
@@ -19,6 +20,7 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import org.slf4j.event.Level;
 import reactor.core.publisher.Flux;
 import reactor.core.publisher.Mono;
 
@@ -186,8 +188,10 @@ public final class QueuedFailedTriggers implements FailedTriggerStore {
         }));
     }
 
+    /** An outage is reported elsewhere. Any other failure, such as a retention that cannot be read, lets the store grow unnoticed. */
     private static Mono<Void> logFailure(Flux<?> trimming) {
-        return trimming.doOnError(error -> LOG.debug("Old failed triggers cannot be deleted", error))
+        return trimming.doOnError(error -> LOG.atLevel(error instanceof StoreException ? Level.DEBUG : Level.WARN)
+                        .log("Old failed triggers cannot be deleted: {}", ErrorMessages.of(error)))
                 .onErrorComplete()
                 .then();
     }

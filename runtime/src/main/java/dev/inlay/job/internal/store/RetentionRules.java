@@ -2,7 +2,6 @@ package dev.inlay.job.internal.store;
 
 import dev.inlay.internal.call.AnnotationReader;
 import dev.inlay.internal.schedule.Retention;
-import dev.inlay.internal.schedule.TriggerRule;
 import dev.inlay.job.internal.trigger.JobKeys;
 import java.time.Duration;
 import java.util.Map;
@@ -54,6 +53,12 @@ public record RetentionRules(Rule standard, Map<String, Rule> methods) {
             }
             return new Rule(maxAge, false);
         }
+
+        /** Nobody has chosen the default, so it must not delete what was kept by choice, as it would after a rollback. */
+        private Rule replacing(Rule stored) {
+            boolean isLonger = stored.maxAge == null || stored.maxAge.compareTo(Retention.MAX_AGE) >= 0;
+            return equals(DEFAULT) && isLonger ? stored : this;
+        }
     }
 
     public Rule of(String method) {
@@ -86,13 +91,11 @@ public record RetentionRules(Rule standard, Map<String, Rule> methods) {
                 documents.get(key(prefix)).defaultIfEmpty("").flatMap(content -> {
                     RetentionRules stored = decode(prefix, content);
                     Map<String, Rule> all = new TreeMap<>(stored.methods);
-                    all.putAll(methods);
-                    RetentionRules merged = new RetentionRules(standard, all);
+                    methods.forEach((method, rule) -> all.put(method, rule.replacing(stored.of(method))));
+                    RetentionRules merged = new RetentionRules(standard.replacing(stored.standard), all);
                     return merged.equals(stored)
                             ? Mono.just(merged)
-                            : documents
-                                    .write(key(prefix), content, SchedulerDocuments.encode(merged), TriggerRule.NEVER)
-                                    .filter(Boolean::booleanValue)
+                            : SchedulerDocuments.replace(documents, key(prefix), content, merged)
                                     .map(written -> merged);
                 }));
     }

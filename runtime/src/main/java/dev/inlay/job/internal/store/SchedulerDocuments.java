@@ -75,6 +75,18 @@ public final class SchedulerDocuments {
         return Objects.requireNonNull(JsonCodec.standard().decode(json, type));
     }
 
+    /**
+     * Writes a document that never expires, unless it has that value already. Empty if another writer was faster.
+     *
+     * @param stored what the caller has read; no characters for no document
+     */
+    public static Mono<Boolean> replace(DocumentStore store, String key, String stored, Object value) {
+        String content = encode(value);
+        return content.equals(stored)
+                ? Mono.just(true)
+                : store.write(key, stored, content, TriggerRule.NEVER).filter(Boolean::booleanValue);
+    }
+
     /** Repeats a read and a conditional write until it has a result. It has none only if another writer was faster. */
     public static <T> Mono<T> untilWritten(Mono<T> attempt) {
         return attempt.repeatWhenEmpty(conflicts -> conflicts);

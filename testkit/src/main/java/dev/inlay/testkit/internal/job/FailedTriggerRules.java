@@ -4,19 +4,29 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.protobuf.Any;
 import com.google.protobuf.ByteString;
+import dev.inlay.component.AppIdentity;
 import dev.inlay.internal.schedule.Progress;
 import dev.inlay.internal.schedule.Retention;
+import dev.inlay.job.internal.cluster.ClusterJobExport;
+import dev.inlay.job.internal.cluster.JobImport;
+import dev.inlay.job.internal.run.TaskData;
 import dev.inlay.job.internal.store.FailedTriggerStore;
+import dev.inlay.job.internal.store.JobExport;
 import dev.inlay.job.internal.store.RetentionRules;
 import dev.inlay.job.internal.trigger.JobKeys;
 import dev.inlay.job.internal.trigger.TaskNames;
 import dev.inlay.job.internal.trigger.Trigger;
 import dev.inlay.scheduler.FailedTrigger;
+import dev.inlay.scheduler.Job;
 import dev.inlay.scheduler.JobData;
+import dev.inlay.scheduler.JobKey;
+import dev.inlay.scheduler.JobTarget;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import reactor.core.publisher.Mono;
 
@@ -85,6 +95,57 @@ public abstract class FailedTriggerRules extends JobStoreRules {
         assertThat(after(store.failedTriggers().trim(SHOP, new Retention(1, 1), now)))
                 .map(name -> name.substring(TaskNames.PREFIX.length()))
                 .containsExactly("mail:3", "kept:2", "kept:1", "payout:1");
+    }
+
+    @Test
+    void onlyARetentionThatWasChosenShortensAnother() {
+        RetentionRules.Rule month = RetentionRules.Rule.parse("retention", "30d");
+        RetentionRules.Rule hour = RetentionRules.Rule.parse("retention", "1h");
+        RetentionRules.Rule none = RetentionRules.Rule.DEFAULT;
+        FailedTriggerStore kept = store.failedTriggers();
+        Stream.of("payout:1", "mail:1", "print:1").forEach(task -> fail("shop", TaskNames.PREFIX + task, 10));
+        fail("shop", "report", 10);
+
+        for (RetentionRules rules : List.of(
+                new RetentionRules(RetentionRules.Rule.FOREVER, Map.of("payout", month, "print", hour)),
+                new RetentionRules(none, Map.of("payout", none, "print", none, "mail", hour)))) {
+            get(kept.retain(SHOP, rules).thenReturn(true));
+        }
+
+        assertThat(after(kept.trim(SHOP, Retention.PER_METHOD, now.plus(Duration.ofDays(1)))))
+                .containsExactly("report", TaskNames.PREFIX + "print:1", TaskNames.PREFIX + "payout:1");
+        assertThat(after(kept.trim(SHOP, Retention.PER_METHOD, now.plus(Duration.ofDays(8)))))
+                .containsExactly("report", TaskNames.PREFIX + "payout:1");
+    }
+
+    @Test
+    void aMoveKeepsTheConcurrencyKeyOfATaskAndTheMethodOfAFailedJob() {
+        AppIdentity shop = new AppIdentity("shop", "default");
+        JobExport.Entry task = exported(TaskNames.of("mail", null), TaskData.withConcurrencyKey("", "ada"), null);
+        JobExport.Entry job =
+                exported("report-1", "", new JobExport.Failure("0123456789abcdef", "report-*", NOW, "no", false));
+        JobImport target = new JobImport(store, shop);
+
+        get(target.add(task).then(target.add(job)).thenReturn(true));
+
+        assertThat(get(store.find(target.key(task))).trigger().concurrencyKey()).isEqualTo("ada");
+        assertThat(get(new ClusterJobExport(store, shop)
+                        .jobs()
+                        .mapNotNull(JobExport.Entry::failure)
+                        .collectList()))
+                .containsExactly(job.failure());
+    }
+
+    private static JobExport.Entry exported(String name, String dataType, JobExport.@Nullable Failure failure) {
+        Job job = new Job(
+                new JobKey(JobTarget.APPLICATION, name),
+                null,
+                "0s",
+                null,
+                null,
+                new JobData(dataType, new byte[1]),
+                null);
+        return new JobExport.Entry(job, new Progress(NOW, NOW, 0, failure == null ? 0 : 1), failure);
     }
 
     @Test

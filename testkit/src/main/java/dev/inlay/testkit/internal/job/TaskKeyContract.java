@@ -26,16 +26,22 @@ import dev.inlay.job.internal.run.TaskRecorder;
 import dev.inlay.job.internal.trigger.TaskNames;
 import dev.inlay.job.internal.trigger.TriggerAttempt;
 import dev.inlay.scheduler.DueJob;
+import dev.inlay.scheduler.Job;
 import dev.inlay.scheduler.JobData;
 import dev.inlay.scheduler.JobKey;
+import dev.inlay.scheduler.JobScheduler;
+import dev.inlay.scheduler.JobSchedulerException;
 import dev.inlay.scheduler.JobTarget;
+import java.lang.reflect.Proxy;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Function;
+import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -56,6 +62,7 @@ public abstract class TaskKeyContract extends TaskSearchContract {
     private @Nullable TestApplication shop;
     private JobRegistry registry;
     private BlockingJobClient tasks;
+    private UnaryOperator<JobScheduler> schedulerOfShop = UnaryOperator.identity();
 
     private static JobPolicy policy(int attempts, int concurrencyPerKey) {
         return new JobPolicy(
@@ -71,7 +78,7 @@ public abstract class TaskKeyContract extends TaskSearchContract {
 
     /** Has the method {@code sync}, and {@code gaveUp} for its failures, which fails once itself. */
     private void startShop(JobPolicy policy, Function<String, Mono<Void>> body) {
-        TestApplication app = new TestApplication(SHOP, scheduler, time);
+        TestApplication app = new TestApplication(SHOP, schedulerOfShop.apply(scheduler), time);
         shop = app;
         registry = app.client(JobRegistry.class);
         tasks = app.client(JobClient.class).blocking();
@@ -86,7 +93,7 @@ public abstract class TaskKeyContract extends TaskSearchContract {
         });
         registry.onFailure(
                 "sync", new FailureMethod(gaveUp, 1, failure -> json(failure.attempts() + " " + failure.message())));
-        registry.setRecorder(new TaskRecorder() {
+        registry.tasks().setRecorder(new TaskRecorder() {
             @Override
             public <T> Recorded record(Class<T> type, TaskCall<T> call) {
                 StringBuilder text = new StringBuilder();
@@ -214,6 +221,34 @@ public abstract class TaskKeyContract extends TaskSearchContract {
         until(() -> calls.size() == 4);
         String arguments = "[\"letter\",\"2 no paper\"]";
         assertThat(calls).containsExactly("letter", "letter", arguments, arguments);
+    }
+
+    @Test
+    void theCallAfterTheLastAttemptOutlastsAWriteThatFails() {
+        schedulerOfShop = real -> refusingOnce(real, "gaveUp");
+        startShop(policy(1, 0), text -> Mono.error(new IllegalStateException("no paper")));
+        tasks.pause("gaveUp");
+
+        submit("letter", NOW);
+        until(() -> failed().size() == 1);
+
+        assertThat(calls).containsExactly("letter");
+        assertThat(tasks.methods()).extracting(JobMethodStatus::backlog).containsExactly(1L, 0L);
+    }
+
+    /** As a store whose disk is full for a moment. */
+    private static JobScheduler refusingOnce(JobScheduler real, String method) {
+        AtomicBoolean hasRefused = new AtomicBoolean();
+        return (JobScheduler) Proxy.newProxyInstance(
+                JobScheduler.class.getClassLoader(),
+                new Class<?>[] {JobScheduler.class},
+                (proxy, call, arguments) -> call.getName().equals("schedule")
+                                && method.equals(TaskNames.methodOf(
+                                        ((Job) arguments[0]).key().name()))
+                                && !hasRefused.getAndSet(true)
+                        ? Mono.error(new JobSchedulerException(
+                                JobSchedulerException.Reason.FAILED, "the disk is full", null))
+                        : call.invoke(real, arguments));
     }
 
     @Test

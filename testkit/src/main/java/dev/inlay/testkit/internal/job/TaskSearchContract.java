@@ -76,7 +76,7 @@ public abstract class TaskSearchContract extends SchedulerContract {
         add(app, "pays", 1, failure);
         JobRegistry registry = app.client(JobRegistry.class);
         registry.setKeepsArguments(true);
-        registry.setRecorder(new TaskRecorder() {
+        registry.tasks().setRecorder(new TaskRecorder() {
             @Override
             public <T> Recorded record(Class<T> type, TaskCall<T> call) {
                 Call made = new Call();

@@ -76,7 +76,7 @@ class DaprSchedulerTaskTests {
         MethodRunner method = Objects.requireNonNull(
                 Objects.requireNonNull(registry.handlerOf("Mails.send-1")).method());
         registry.setContext(caller -> Map.of("tenant", "north"));
-        registry.setRecorder(new TaskRecorder() {
+        registry.tasks().setRecorder(new TaskRecorder() {
             @Override
             public <T> Recorded record(Class<T> type, TaskCall<T> call) {
                 return new Recorded(method.definition(), ARGUMENTS);

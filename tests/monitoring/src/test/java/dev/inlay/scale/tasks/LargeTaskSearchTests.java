@@ -115,6 +115,7 @@ class LargeTaskSearchTests {
         addSuccesses();
         // As autovacuum would. Until then, a count reads a block of the table for each of its 10,000 tasks.
         sql.execute("vacuum analyze");
+        assertTableIsLarge();
         // It counts all failed triggers, and does so again only after an hour.
         await().atMost(LIMIT).until(() -> warnings.stream()
                 .anyMatch(line -> line.contains("'mail' of shop has 200004 failed triggers")));
@@ -244,8 +245,7 @@ class LargeTaskSearchTests {
         return result;
     }
 
-    @Test
-    void theTableIsLarge() {
+    private static void assertTableIsLarge() {
         assertThat(sql.queryForObject("select count(*) from inlay_cluster_jobs", Long.class))
                 .isGreaterThan(1_000_000);
         assertThat(sql.queryForObject("select count(distinct queue) from inlay_cluster_jobs", Long.class))

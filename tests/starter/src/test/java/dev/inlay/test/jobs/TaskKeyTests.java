@@ -88,7 +88,7 @@ class TaskKeyTests {
 
     @Test
     void aTaskFollowsItselfOrTheLogSaysWhyNot(@Autowired InlayRuntime runtime) {
-        OwnKeys ownKeys = runtime.client(JobRegistry.class).ownKeys();
+        OwnKeys ownKeys = runtime.client(JobRegistry.class).tasks().ownKeys();
         ListAppender<ILoggingEvent> log = new ListAppender<>();
         log.start();
         Logger logger = (Logger) LoggerFactory.getLogger(OwnKeys.class);

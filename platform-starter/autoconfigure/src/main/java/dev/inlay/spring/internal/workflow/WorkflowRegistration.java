@@ -5,7 +5,7 @@ import dev.inlay.error.InlayException;
 import dev.inlay.internal.call.AnnotationReader;
 import dev.inlay.internal.call.WorkAdmission;
 import dev.inlay.spring.InlayProperties;
-import dev.inlay.spring.internal.Mocks;
+import dev.inlay.spring.internal.MockClasses;
 import dev.inlay.spring.internal.TestSlices;
 import dev.inlay.spring.internal.VirtualThreads;
 import dev.inlay.spring.internal.call.BackgroundMethods;
@@ -121,8 +121,7 @@ final class WorkflowRegistration implements SmartInitializingSingleton, SmartLif
             return;
         }
         // Mockito copies the annotations to the classes that it generates.
-        if (type.getDeclaredAnnotation(Activities.class) != null
-                && !type.getName().contains(Mocks.MARK)) {
+        if (type.getDeclaredAnnotation(Activities.class) != null && !MockClasses.isGenerated(type)) {
             found.add(type);
         }
         addDeclarations(type.getSuperclass(), found);

@@ -3,10 +3,10 @@ package dev.inlay.job.internal.trigger;
 import dev.inlay.job.OnDuplicate;
 import dev.inlay.job.TaskReceipt;
 
-/** What becomes of a task whose key a stored task has. Pure. */
-public final class Duplicates {
+/** Decides the outcome for a task whose key a stored task has. Pure. */
+public final class DuplicateRule {
 
-    private Duplicates() {}
+    private DuplicateRule() {}
 
     /** @param isClaimed whether the stored task may have begun to run */
     public static TaskReceipt.Outcome outcome(OnDuplicate choice, boolean isClaimed) {

@@ -1,0 +1,4 @@
+@NullMarked
+package dev.inlay.spring.test;
+
+import org.jspecify.annotations.NullMarked;

@@ -159,6 +159,7 @@ final class DefaultInlayRuntime implements InlayRuntime {
     }
 
     private ActorServices actorServices(InlayRuntimes.Builder builder) {
+        ActorStore store = new ActorStore(registry, builder.defaultActorStore);
         return new ActorServices(
                 topology.placement(),
                 builder.placementTimeout,
@@ -166,10 +167,7 @@ final class DefaultInlayRuntime implements InlayRuntime {
                 topology.actorCalls(
                         new RemoteActors(options.app(), actorTransport, builder.codec, options.maxBodySize()),
                         () -> blocks.client(IncomingActorCalls.class),
-                        new ActorCallEncoding(
-                                new ActorStore(registry, builder.defaultActorStore).callCipher(),
-                                builder.codec,
-                                options.maxBodySize())),
+                        new ActorCallEncoding(store::sealCall, store::openCall, builder.codec, options.maxBodySize())),
                 () -> {
                     PeerAddress address = internalAddress();
                     return address == null ? new PeerAddress(port.host().address(), 0) : address;

@@ -4,14 +4,11 @@ import dev.inlay.component.AppIdentity;
 import dev.inlay.message.InvokeRequest;
 import dev.inlay.message.InvokeResponse;
 import dev.inlay.message.MessageBody;
-import dev.inlay.peer.internal.ActorCallEncoding;
-import dev.inlay.peer.internal.EncodedCallHandler;
 import dev.inlay.peer.internal.RuntimeActorCalls;
 import dev.inlay.protocol.internal.peer.InternalInvokeRequest;
 import dev.inlay.protocol.internal.peer.Reminder;
 import java.nio.charset.StandardCharsets;
 import java.util.Objects;
-import java.util.function.Supplier;
 import reactor.core.publisher.Flux;
 import reactor.core.publisher.Mono;
 
@@ -21,48 +18,29 @@ import reactor.core.publisher.Mono;
  * @param app that of this instance, and of every caller
  * @param actors must also be {@link RuntimeActorCalls}
  */
-record EncodedActorService(AppIdentity app, Supplier<IncomingActorCalls> actors, ActorCallEncoding encoding)
-        implements EncodedCallHandler {
+record EncodedActorService(AppIdentity app, IncomingActorCalls actors, int maxBodySize) {
 
-    @Override
-    public Mono<byte[]> call(byte[] request) {
-        return encoding.cipher().flatMap(cipher -> {
-            ActorMessage message = ActorMessage.read(request, cipher);
-            return Mono.defer(() -> message.tag() == ActorMessage.REMIND ? remind(message) : invoke(message))
-                    .onErrorResume(EncodedActorService::failure)
-                    .map(response -> response.write(cipher));
-        });
+    Flux<byte[]> serve(byte[] request) {
+        return Flux.defer(() -> responses(ActorMessage.read(request)))
+                .onErrorResume(EncodedActorService::failure)
+                .map(ActorMessage::write);
     }
 
-    private Mono<ActorMessage> invoke(ActorMessage message) {
+    private Flux<ActorMessage> responses(ActorMessage message) {
+        RuntimeActorCalls runtime = (RuntimeActorCalls) actors;
+        if (message.tag() == ActorMessage.REMIND) {
+            return runtime.remind(ActorReminder.of(message.parse(Reminder.parser())), app)
+                    .thenReturn(new ActorMessage(ActorMessage.OK, new byte[0]))
+                    .flux();
+        }
         InternalInvokeRequest envelope = message.parse(InternalInvokeRequest.parser());
-        return actors.get()
-                .invoke(envelope.getActor().getActorType(), envelope.getActor().getActorId(), request(envelope))
-                .flatMap(this::success);
-    }
-
-    private Mono<ActorMessage> remind(ActorMessage message) {
-        return runtime()
-                .remind(ActorReminder.of(message.parse(Reminder.parser())), app)
-                .thenReturn(new ActorMessage(ActorMessage.OK, new byte[0]));
-    }
-
-    @Override
-    public Flux<byte[]> stream(byte[] request) {
-        return encoding.cipher().flatMapMany(cipher -> {
-            InternalInvokeRequest envelope = ActorMessage.read(request, cipher).parse(InternalInvokeRequest.parser());
-            return runtime().stream(
-                            envelope.getActor().getActorType(),
-                            envelope.getActor().getActorId(),
-                            request(envelope))
-                    .concatMap(this::success, 0)
-                    .onErrorResume(EncodedActorService::failure)
-                    .map(response -> response.write(cipher));
-        });
-    }
-
-    private RuntimeActorCalls runtime() {
-        return (RuntimeActorCalls) actors.get();
+        String type = envelope.getActor().getActorType();
+        String id = envelope.getActor().getActorId();
+        return message.tag() == ActorMessage.STREAM
+                ? runtime.stream(type, id, request(envelope)).concatMap(this::success, 0)
+                : actors.invoke(type, id, request(envelope))
+                        .flatMap(this::success)
+                        .flux();
     }
 
     private InvokeRequest request(InternalInvokeRequest envelope) {
@@ -73,7 +51,7 @@ record EncodedActorService(AppIdentity app, Supplier<IncomingActorCalls> actors,
 
     private Mono<ActorMessage> success(InvokeResponse response) {
         return response.body()
-                .toBytes(encoding.maxBodySize())
+                .toBytes(maxBodySize)
                 .map(body -> new ActorMessage(
                         ActorMessage.OK,
                         ResponseEnvelope.withData(response, body).toByteArray()));

@@ -4,9 +4,7 @@ import dev.inlay.annotation.InternalApi;
 import dev.inlay.component.AppIdentity;
 import dev.inlay.message.InvokeRequest;
 import dev.inlay.message.InvokeResponse;
-import dev.inlay.peer.internal.ActorCallEncoding;
-import dev.inlay.peer.internal.EncodedCallHandler;
-import java.util.function.Supplier;
+import reactor.core.publisher.Flux;
 import reactor.core.publisher.Mono;
 
 /**
@@ -22,9 +20,8 @@ public interface IncomingActorCalls {
     /** Delivers a reminder. */
     Mono<Void> remind(ActorReminder reminder);
 
-    /** Serves the calls that other instances of an application make with {@link OutgoingActorCalls#encoded}. */
-    static EncodedCallHandler encoded(
-            AppIdentity app, Supplier<IncomingActorCalls> actors, ActorCallEncoding encoding) {
-        return new EncodedActorService(app, actors, encoding);
+    /** Serves a request that another instance of this application has made with {@link OutgoingActorCalls#encoded}. A failure is a response. */
+    default Flux<byte[]> serveEncoded(AppIdentity app, byte[] request, int maxBodySize) {
+        return new EncodedActorService(app, this, maxBodySize).serve(request);
     }
 }

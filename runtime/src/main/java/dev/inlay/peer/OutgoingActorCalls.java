@@ -1,10 +1,10 @@
 package dev.inlay.peer;
 
 import dev.inlay.annotation.InternalApi;
+import dev.inlay.codec.JsonCodec;
 import dev.inlay.message.InvokeRequest;
 import dev.inlay.message.InvokeResponse;
-import dev.inlay.peer.internal.ActorCallEncoding;
-import dev.inlay.peer.internal.EncodedCalls;
+import java.util.function.BiFunction;
 import reactor.core.publisher.Flux;
 import reactor.core.publisher.Mono;
 
@@ -40,8 +40,15 @@ public interface OutgoingActorCalls {
         return Flux.error(new UnsupportedOperationException("these calls of actors have no streams"));
     }
 
-    /** Makes the calls as bytes, which {@link IncomingActorCalls#encoded} serves. */
-    static OutgoingActorCalls encoded(EncodedCalls transport, ActorCallEncoding encoding) {
-        return new EncodedActorCalls(transport, encoding);
+    /**
+     * Makes the calls as bytes, for {@link IncomingActorCalls#serveEncoded}. Both functions fail with a {@link
+     * dev.inlay.app.NoResponseException} if there is no response.
+     */
+    static OutgoingActorCalls encoded(
+            BiFunction<PeerAddress, byte[], Mono<byte[]>> calls,
+            BiFunction<PeerAddress, byte[], Flux<byte[]>> streams,
+            JsonCodec json,
+            int maxBodySize) {
+        return new EncodedActorCalls(calls, streams, json, maxBodySize);
     }
 }

@@ -1,25 +1,34 @@
 package dev.inlay.state;
 
-import dev.inlay.peer.internal.ActorCallEncoding;
+import dev.inlay.component.ComponentContext;
+import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Gives the calls of actors that pass through a database the encryption of their state.
+ * Gives the calls of actors that pass through a database the encryption of their state. A sealed message begins with 1 if the rest is
+ * encrypted, and otherwise with 0: during a rolling restart, only some instances may have {@code encryptActorState}.
  *
  * @param values null if the store for actors has no key
  */
-record ActorCallCipher(@Nullable ValueCipher values, boolean encrypts) implements ActorCallEncoding.Cipher {
+record ActorCallCipher(@Nullable ValueCipher values, boolean encrypts) {
 
     static final ActorCallCipher NONE = new ActorCallCipher(null, false);
 
-    @Override
-    public byte[] encrypt(byte[] plain) {
-        return keys().encrypt(StateValue.raw(plain)).bytes();
+    static ActorCallCipher of(ComponentContext store) {
+        return new ActorCallCipher(ValueCipher.of(store), ValueCipher.coversActors(store));
     }
 
-    @Override
-    public byte[] decrypt(byte[] encrypted) {
-        return keys().decrypt(StateValue.raw(encrypted)).bytes();
+    byte[] seal(byte[] message) {
+        byte[] rest = encrypts ? keys().encrypt(StateValue.raw(message)).bytes() : message;
+        byte[] sealed = new byte[1 + rest.length];
+        sealed[0] = (byte) (encrypts ? 1 : 0);
+        System.arraycopy(rest, 0, sealed, 1, rest.length);
+        return sealed;
+    }
+
+    byte[] open(byte[] sealed) {
+        byte[] rest = Arrays.copyOfRange(sealed, 1, sealed.length);
+        return sealed[0] == 0 ? rest : keys().decrypt(StateValue.raw(rest)).bytes();
     }
 
     private ValueCipher keys() {

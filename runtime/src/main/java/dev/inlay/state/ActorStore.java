@@ -4,7 +4,6 @@ import dev.inlay.annotation.InternalApi;
 import dev.inlay.block.ComponentSettings;
 import dev.inlay.component.ComponentHandle;
 import dev.inlay.component.ComponentLookup;
-import dev.inlay.peer.internal.ActorCallEncoding;
 import org.jspecify.annotations.Nullable;
 import reactor.core.publisher.Mono;
 
@@ -17,6 +16,7 @@ public final class ActorStore {
 
     private static final String FIELD = "actorStateStore";
 
+    private final ComponentSettings<ActorCallCipher> ciphers = new ComponentSettings<>(ActorCallCipher::of);
     private final ComponentLookup components;
     private final @Nullable String fallback;
 
@@ -36,15 +36,21 @@ public final class ActorStore {
         return fallback == null ? null : components.find(StateStore.class, fallback);
     }
 
-    /** The cipher for calls of actors that pass through a database. Waits only for a store that has a key and is not ready. */
-    public Mono<ActorCallEncoding.Cipher> callCipher() {
-        ComponentSettings<ActorCallEncoding.Cipher> ciphers = new ComponentSettings<>(
-                context -> new ActorCallCipher(ValueCipher.of(context), ValueCipher.coversActors(context)));
-        return Mono.defer(() -> {
-            ComponentHandle<StateStore> store = find();
-            return store == null || !ValueCipher.isConfigured(store.context())
-                    ? Mono.just(ActorCallCipher.NONE)
-                    : store.whenReady().map(ready -> ciphers.of(store.context()));
-        });
+    /** Prepares a message between actors for its way through a database. It is encrypted if the state of actors is. */
+    public Mono<byte[]> sealCall(byte[] message) {
+        return cipher().map(cipher -> cipher.seal(message));
+    }
+
+    /** Reverses {@link #sealCall}. Fails if this instance lacks the key. */
+    public Mono<byte[]> openCall(byte[] sealed) {
+        return cipher().map(cipher -> cipher.open(sealed));
+    }
+
+    /** Waits only for a store that has a key and is not ready. */
+    private Mono<ActorCallCipher> cipher() {
+        ComponentHandle<StateStore> store = find();
+        return store == null || !ValueCipher.isConfigured(store.context())
+                ? Mono.just(ActorCallCipher.NONE)
+                : store.whenReady().map(ready -> ciphers.of(store.context()));
     }
 }

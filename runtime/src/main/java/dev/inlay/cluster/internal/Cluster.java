@@ -109,13 +109,8 @@ public final class Cluster {
     public OutgoingActorCalls actorCalls(
             OutgoingActorCalls network, Supplier<IncomingActorCalls> local, ActorCallEncoding encoding) {
         mailboxSettings = table -> new Mailbox.Settings(
-                id,
-                table,
-                IncomingActorCalls.encoded(app, local, encoding),
-                encoding.maxMessageBytes(),
-                member.takeoverTime());
-        return new RoutedActorCalls(
-                app.appId(), member.mailbox(), network, OutgoingActorCalls.encoded(member.mailbox(), encoding));
+                id, table, encoding.handler(app, local), encoding.maxMessageBytes(), member.takeoverTime());
+        return new RoutedActorCalls(app.appId(), member.mailbox(), network, encoding.over(member.mailbox()));
     }
 
     /** What stands for the address of this instance if it needs no internal port; otherwise null. Follows {@link #join}. */

@@ -49,12 +49,16 @@ final class DeadLetterTopics implements RawTopicClient {
     public Mono<List<SubscriptionStatus>> subscriptions() {
         return Mono.fromSupplier(subscriptions)
                 .flatMapIterable(all -> all)
-                .flatMapSequential(subscription -> Mono.zip(
-                        optional(waiting(subscription)),
-                        optional(deadLetterCount(subscription)),
-                        (waiting, deadLetters) ->
-                                new SubscriptionStatus(subscription, waiting.orElse(null), deadLetters.orElse(null))))
+                .flatMapSequential(this::statusOf)
                 .collectList();
+    }
+
+    private Mono<SubscriptionStatus> statusOf(Subscription subscription) {
+        return Mono.zip(
+                waiting(subscription).onErrorComplete().singleOptional(),
+                deadLetterCount(subscription).materialize(),
+                (waiting, deadLetters) -> new SubscriptionStatus(
+                        subscription, waiting.orElse(null), deadLetters.get(), deadLetters.isOnError()));
     }
 
     private Mono<Long> waiting(Subscription subscription) {
@@ -84,10 +88,6 @@ final class DeadLetterTopics implements RawTopicClient {
         return hasOwnTopic || isOfListeners.test(subscription)
                 ? Optional.of(subscription.withDeadLetterTopic(OwnDeadLetters.TOPIC))
                 : Optional.empty();
-    }
-
-    private static Mono<Optional<Long>> optional(Mono<Long> count) {
-        return count.onErrorComplete().map(Optional::of).defaultIfEmpty(Optional.empty());
     }
 
     private Mono<ComponentHandle<MessageBroker>> handle(Subscription subscription) {

@@ -34,6 +34,7 @@ class DeadLetterTopicsTests implements BrokerUnderTest {
     private final List<BrokerMessage> published = new ArrayList<>();
     private String full = "";
     private boolean canCreateGroups = true;
+    private boolean isDown;
 
     @SuppressWarnings("NullAway") // The access to other applications is not needed.
     private final BlockContext context =
@@ -64,6 +65,14 @@ class DeadLetterTopicsTests implements BrokerUnderTest {
     void messages_that_wait_are_counted() {
         assertThat(client.subscriptions().block(LIMIT)).containsExactly(new SubscriptionStatus(ORDERS, null, 3L));
         assertThat(client.deadLetters("pubsub", "orders", 2).block(LIMIT)).hasSize(2);
+    }
+
+    @Test
+    void a_count_that_fails_does_not_look_like_a_topic_without_dead_letters() {
+        isDown = true;
+
+        assertThat(client.subscriptions().block(LIMIT))
+                .containsExactly(new SubscriptionStatus(ORDERS, null, null, true));
     }
 
     @Test
@@ -230,6 +239,9 @@ class DeadLetterTopicsTests implements BrokerUnderTest {
 
     @Override
     public Mono<Long> countWaiting(String topic, String group) {
+        if (isDown) {
+            return Mono.error(new IllegalStateException("no connection"));
+        }
         return group.equals(Subscription.DEAD_LETTER_GROUP) ? Mono.just((long) waiting.size()) : Mono.empty();
     }
 

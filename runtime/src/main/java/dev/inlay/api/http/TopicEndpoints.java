@@ -80,6 +80,9 @@ final class TopicEndpoints implements HttpBlock {
                         json.writeStringField(
                                 "deadLetterTopic", status.subscription().deadLetterTopic());
                         writeCount(json, "deadLetters", status.deadLetters());
+                        if (status.hasCountFailed()) {
+                            json.writeBooleanField("countFailed", true);
+                        }
                         json.writeEndObject();
                     }
                     json.writeEndArray();

@@ -170,8 +170,8 @@ record WorkChecks(ApplicationApi api, Texts texts, Viewer viewer, String app, In
             problems.add(new Problem(
                     app + " has a backlog of events", waiting + " wait in the topic " + topic, TopicPage.PATH));
         }
-        boolean isUncounted =
-                !subscription.path("deadLetterTopic").asText().isEmpty() && !subscription.has("deadLetters");
+        boolean isUncounted = subscription.path("countFailed").asBoolean()
+                || (!subscription.path("deadLetterTopic").asText().isEmpty() && !subscription.has("deadLetters"));
         return new Result(
                 problems,
                 isUncounted

@@ -118,10 +118,12 @@ class PartialAnswerTests extends EmbeddedPages {
 
     @Test
     void deadLettersThatCannotBeCountedOrReadAreNotTakenForNone() {
-        respond("/subscriptions", "{'subscriptions':[{'topic':'orders','deadLetterTopic':'rejected'}]}");
-        assertThat(get("/overview"))
-                .contains("has not counted the dead letters")
-                .doesNotContain(GREEN);
+        for (String uncounted : List.of("'deadLetterTopic':'rejected'", "'countFailed':true")) {
+            respond("/subscriptions", "{'subscriptions':[{'topic':'orders'," + uncounted + "}]}");
+            assertThat(get("/overview"))
+                    .contains("has not counted the dead letters")
+                    .doesNotContain(GREEN);
+        }
 
         respond("/subscriptions", "{'subscriptions':[{'topic':'orders','deadLetters':2}]}");
         respond("/dead-letters/", "{'messages':[{'data_base64':'AQI='}]}");

@@ -5,6 +5,7 @@ import dev.inlay.codec.JsonCodec;
 import dev.inlay.codec.TypeRef;
 import dev.inlay.codec.TypedValue;
 import dev.inlay.error.JobError;
+import dev.inlay.internal.contract.Contracts;
 import dev.inlay.internal.failure.CallerErrors;
 import dev.inlay.job.internal.DeclaredJobs;
 import dev.inlay.job.internal.run.DataTypes;
@@ -34,7 +35,8 @@ import reactor.util.context.ContextView;
  *
  * @param handlers the handlers in this process
  */
-record DefaultJobClient(RawJobClient jobs, JobScheduler scheduler, JobRegistry handlers, JsonCodec json)
+record DefaultJobClient(
+        RawJobClient jobs, JobScheduler scheduler, JobRegistry handlers, Contracts contracts, JsonCodec json)
         implements JobClient {
 
     /** Enough to fill the batches of a store. */
@@ -78,9 +80,12 @@ record DefaultJobClient(RawJobClient jobs, JobScheduler scheduler, JobRegistry h
     }
 
     Mono<Void> storeAll(TaskChunks tasks) {
-        return tasks.readAtOnce()
-                .concatMapIterable(chunk -> chunk)
-                .flatMap(this::store, PARALLEL_TASKS)
+        return Flux.fromIterable(tasks.readByName())
+                .flatMap(
+                        duplicates -> duplicates.size() == 1
+                                ? store(duplicates.get(0))
+                                : Flux.fromIterable(duplicates).concatMap(this::store),
+                        PARALLEL_TASKS)
                 .then();
     }
 
@@ -234,12 +239,12 @@ record DefaultJobClient(RawJobClient jobs, JobScheduler scheduler, JobRegistry h
 
     @Override
     public Mono<TaskPage> search(TaskQuery query) {
-        return new TaskSearches(handlers).search(query);
+        return new TaskSearches(handlers, contracts).search(query);
     }
 
     @Override
     public Mono<TaskCount> count(TaskQuery query) {
-        return new TaskSearches(handlers).count(query);
+        return new TaskSearches(handlers, contracts).count(query);
     }
 
     static Throwable explain(String verb, String name, Throwable error) {

@@ -54,9 +54,9 @@ public final class JobBlock implements BuildingBlock<NoSettings> {
             handlers.retention().triggerFailed();
         });
         DeclaredJobs declared = new DeclaredJobs(scheduler, handlers::formerNames, context.time());
-        DefaultJobClient typed = new DefaultJobClient(raw, scheduler, handlers, context.json());
         Contracts contracts = new Contracts(new ContractDocument(scheduler), context.json(), context.time());
         contracts.onHistory(handlers::adoptNames);
+        DefaultJobClient typed = new DefaultJobClient(raw, scheduler, handlers, contracts, context.json());
         BooleanSupplier canDeliver = () -> context.application().get() != null || !handlers.isEmpty();
         return new Instance(
                 scheduler,

@@ -5,6 +5,7 @@ import dev.inlay.internal.format.NewerFormatException;
 import dev.inlay.job.internal.JobChanges;
 import dev.inlay.job.internal.JobOutbox;
 import dev.inlay.job.internal.run.TaskData;
+import dev.inlay.job.internal.trigger.TaskNames;
 import dev.inlay.message.MessageHeaders;
 import dev.inlay.pubsub.BrokerMessage;
 import dev.inlay.pubsub.PublishRequest;
@@ -91,11 +92,12 @@ record JobChange(
         return toEvent(JobChanges.DESTINATION, Map.of(BrokerMessage.KEY, "jobs"), dataType);
     }
 
-    /** A task that may replace another one must not overtake it. */
+    /** Tasks with the same key must not overtake each other, because their order decides which one is the duplicate. */
     PublishRequest toTaskEvent(String dataType) {
-        boolean mayReplace = TaskData.onDuplicateOf(dataType) != OnDuplicate.DROP;
         return toEvent(
-                JobChanges.TASKS, mayReplace ? Map.of(BrokerMessage.KEY, topic(operation, name)) : Map.of(), dataType);
+                JobChanges.TASKS,
+                TaskNames.hasKey(name) ? Map.of(BrokerMessage.KEY, topic(operation, name)) : Map.of(),
+                dataType);
     }
 
     private PublishRequest toEvent(String destination, Map<String, String> order, String dataType) {

@@ -17,7 +17,8 @@ public enum OnDuplicate {
 
     /**
      * The new task is dropped if the stored task waits. If the stored task is running, the new task runs after it, and also takes the place
-     * of its retries. So a run always begins after the call.
+     * of its retries. So a run always begins after the call. If the running task fails, and the new task has other arguments, the running
+     * task becomes a failed trigger at once.
      */
     RUN_AGAIN
 }

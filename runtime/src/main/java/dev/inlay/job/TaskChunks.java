@@ -2,7 +2,10 @@ package dev.inlay.job;
 
 import dev.inlay.scheduler.Job;
 import java.util.ArrayList;
+import java.util.Collection;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 import reactor.core.publisher.Flux;
@@ -32,6 +35,20 @@ record TaskChunks(BooleanSupplier hasNext, Supplier<Job> next) {
 
     /** @throws IllegalArgumentException if the tasks need too much memory */
     Flux<List<Job>> readAtOnce() {
+        return Flux.fromIterable(readAll());
+    }
+
+    /** As {@link #readAtOnce}. The tasks of a list have the same key, and must be stored in their order. */
+    Collection<List<Job>> readByName() {
+        Map<String, List<Job>> byName = new LinkedHashMap<>();
+        readAll()
+                .forEach(chunk ->
+                        chunk.forEach(task -> byName.computeIfAbsent(task.key().name(), absent -> new ArrayList<>(1))
+                                .add(task)));
+        return byName.values();
+    }
+
+    private List<List<Job>> readAll() {
         long limit = Runtime.getRuntime().maxMemory() / 4;
         List<List<Job>> chunks = new ArrayList<>();
         long bytes = 0;
@@ -45,7 +62,7 @@ record TaskChunks(BooleanSupplier hasNext, Supplier<Job> next) {
                         + " (cure: pass the items in several calls, or call it in a JDBC or JPA transaction)");
             }
         }
-        return Flux.fromIterable(chunks);
+        return chunks;
     }
 
     private List<Job> nextChunk() {

@@ -65,7 +65,7 @@ public final class TaskOptions {
      * Returns a copy of these options with a key against duplicates. The task is not enqueued while the same method has a task with this key
      * that is waiting or running, unless you {@linkplain #onDuplicate choose otherwise}.
      *
-     * @param key any text, such as the id of an order
+     * @param key any text, such as the id of an order. The empty text is a key, too
      * @return the new options
      */
     public TaskOptions withKey(String key) {

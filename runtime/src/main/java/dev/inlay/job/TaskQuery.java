@@ -68,7 +68,8 @@ public final class TaskQuery {
     /**
      * Returns a copy of this query for one method.
      *
-     * @param method the name of a job method, such as {@code WelcomeMails.send}, or an empty string for all methods
+     * @param method the name of a job method, such as {@code WelcomeMails.send}, or an empty string for all methods. A search fails for a
+     *     name that no instance and no stored work has
      * @return the new query
      */
     public TaskQuery withMethod(String method) {

@@ -18,6 +18,13 @@ public record RunStop(StopCause cause, Exception reason) {
                 StopCause.TIMEOUT, new TimeoutException("it has not " + what + " " + Durations.format(limit)));
     }
 
+    /** Gives a timeout the frames of the method in place of those of the timer. Must precede the interrupt, which makes the thread leave them. */
+    void locateIn(Thread ofMethod) {
+        if (reason instanceof TimeoutException) {
+            reason.setStackTrace(ofMethod.getStackTrace());
+        }
+    }
+
     public static RunStop cancellation(String message) {
         return new RunStop(StopCause.CANCELLATION, new CancellationException(message));
     }

@@ -166,6 +166,7 @@ public final class SupervisedRun {
             if (stop == null) {
                 stop = order;
                 if (thread != null) {
+                    order.locateIn(thread);
                     thread.interrupt();
                 }
             }

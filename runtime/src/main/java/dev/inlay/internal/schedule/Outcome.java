@@ -1,6 +1,7 @@
 package dev.inlay.internal.schedule;
 
 import dev.inlay.error.ErrorMessages;
+import dev.inlay.scheduler.JobData;
 import java.time.Duration;
 import org.jspecify.annotations.Nullable;
 
@@ -10,8 +11,14 @@ import org.jspecify.annotations.Nullable;
  * @param reason why it did not succeed, as one short line; empty if that is not known
  * @param retry what the method says about the retry of a failed attempt; null if the failure policy of the job decides
  * @param stackTrace for the failed trigger; empty if it is not known, or if another attempt follows
+ * @param task null unless a duplicate can make this failure the last one of a task
  */
-public record Outcome(Kind kind, String reason, @Nullable RetryDecision retry, String stackTrace) {
+public record Outcome(
+        Kind kind,
+        String reason,
+        @Nullable RetryDecision retry,
+        String stackTrace,
+        @Nullable FailedTask task) {
 
     public static final Outcome SUCCEEDED = new Outcome(Kind.SUCCEEDED, "");
     public static final Outcome COMMITTED = new Outcome(Kind.COMMITTED, "");
@@ -63,6 +70,18 @@ public record Outcome(Kind kind, String reason, @Nullable RetryDecision retry, S
 
     /** @param delay the back-off; null if there is no retry */
     public record RetryDecision(@Nullable Duration delay) {}
+
+    /**
+     * What the failed trigger of a task with a key is made of if a duplicate has overwritten its row. Only the instance that has run the task
+     * still has its data then.
+     *
+     * @param isFollowed whether that instance has seen the duplicate. Otherwise one may have come since
+     */
+    public record FailedTask(JobData data, boolean isFollowed) {}
+
+    public Outcome(Kind kind, String reason, @Nullable RetryDecision retry, String stackTrace) {
+        this(kind, reason, retry, stackTrace, null);
+    }
 
     public Outcome(Kind kind, String reason, @Nullable RetryDecision retry) {
         this(kind, reason, retry, "");

@@ -69,11 +69,28 @@ public final class TriggerLog {
     }
 
     /** @param job see {@link #nameOf} */
-    public static void usedUp(String job, Outcome outcome) {
-        LOG.error(
-                "{} has failed in its last attempt. The trigger is kept, and can be retried in the dashboard"
-                        + " or with inlay jobs (see docs/jobs.md#failed-triggers). The reason: {}",
+    public static void usedUp(String job, Outcome outcome, boolean isKept) {
+        usedUp(
                 job,
+                outcome,
+                isKept
+                        ? "The trigger is kept, and can be retried in the dashboard or with inlay jobs"
+                        : "This attempt adds no failed trigger, because the job was deleted, replaced or taken over meanwhile");
+    }
+
+    /** For an instance that does not learn what its scheduler does with the result. */
+    public static void usedUp(String job, Outcome outcome) {
+        usedUp(
+                job,
+                outcome,
+                "Unless the job was deleted or scheduled anew meanwhile, the scheduler keeps the trigger for a retry in the dashboard or with inlay jobs");
+    }
+
+    private static void usedUp(String job, Outcome outcome, String consequence) {
+        LOG.error(
+                "{} has failed in its last attempt. {} (see docs/jobs.md#failed-triggers). The reason: {}",
+                job,
+                consequence,
                 outcome.reason().isEmpty() ? "the application has reported no reason" : outcome.reason());
     }
 

@@ -311,32 +311,43 @@ final class LocalJobStore implements JobStore {
     public Mono<Void> finish(Trigger trigger, @Nullable NextAttempt next) {
         String retryOf = LocalJobKeys.failedId(trigger.key());
         return end(trigger, next, job -> {
-            if (next != null && (retryOf != null || next.progress().equals(trigger.progress()))) {
-                // What is stored has not changed.
-                return Mono.empty();
-            }
-            return logFailure(retryOf == null ? writes.write(trigger.key()) : failed.succeeded(retryOf));
-        });
+                    if (next != null && (retryOf != null || next.progress().equals(trigger.progress()))) {
+                        // What is stored has not changed.
+                        return Mono.empty();
+                    }
+                    return logFailure(retryOf == null ? writes.write(trigger.key()) : failed.succeeded(retryOf));
+                })
+                .then();
     }
 
     @Override
-    public Mono<Void> fail(Trigger trigger, @Nullable NextAttempt next, Instant now, String report) {
-        String retryOf = LocalJobKeys.failedId(trigger.key());
-        Progress progress = trigger.progress();
-        return end(trigger, next, job -> {
-            StoredJob last = new StoredJob(
-                    job, progress.created(), progress.due(), progress.triggered(), progress.failures() + 1);
-            String id = retryOf == null ? KeptTrigger.idOf(last) : retryOf;
-            // In this order, a crash in between repeats the trigger instead of losing it.
-            return logFailure(failed.keep(
-                            new KeptTrigger(id, last, FailedJobs.methodOf(trigger), now, report, false),
-                            retryOf != null)
-                    .then(retryOf == null ? writes.write(trigger.key()) : Mono.empty()));
-        });
+    public Mono<Boolean> fail(Trigger trigger, @Nullable NextAttempt next, Instant now, String report) {
+        boolean isRetry = LocalJobKeys.failedId(trigger.key()) != null;
+        // In this order, a crash in between repeats the trigger instead of losing it.
+        return end(
+                trigger,
+                next,
+                job -> logFailure(
+                        keep(trigger, job, now, report).then(isRetry ? Mono.empty() : writes.write(trigger.key()))));
     }
 
-    /** Ends a claimed trigger. Its job is scheduled again after the write. */
-    private Mono<Void> end(Trigger trigger, @Nullable NextAttempt next, Function<Job, Mono<Void>> write) {
+    @Override
+    public Mono<Void> keep(Trigger trigger, Any data, Instant now, String report) {
+        return logFailure(Mono.defer(() -> keep(trigger, LocalJobMessages.job(trigger, data), now, report)));
+    }
+
+    private Mono<Void> keep(Trigger trigger, Job job, Instant now, String report) {
+        String retryOf = LocalJobKeys.failedId(trigger.key());
+        Progress progress = trigger.progress();
+        StoredJob last =
+                new StoredJob(job, progress.created(), progress.due(), progress.triggered(), progress.failures() + 1);
+        String id = retryOf == null ? KeptTrigger.idOf(last) : retryOf;
+        return failed.keep(
+                new KeptTrigger(id, last, FailedJobs.methodOf(trigger), now, report, false), retryOf != null);
+    }
+
+    /** Ends a claimed trigger. Its job is scheduled again after the write. Returns false if it is not claimed. */
+    private Mono<Boolean> end(Trigger trigger, @Nullable NextAttempt next, Function<Job, Mono<Void>> write) {
         return this.<Entry>locked(() -> {
                     Entry entry = table.claimed(trigger.key(), trigger.generation());
                     if (entry != null && next != null) {
@@ -346,7 +357,10 @@ final class LocalJobStore implements JobStore {
                     }
                     return entry;
                 })
-                .flatMap(entry -> write.apply(entry.job()).then(run(() -> table.schedule(entry))));
+                .flatMap(entry -> write.apply(entry.job())
+                        .then(run(() -> table.schedule(entry)))
+                        .thenReturn(true))
+                .defaultIfEmpty(false);
     }
 
     /** Logs the first failure until the next success, and never fails. */

@@ -51,6 +51,21 @@ class SupervisedRunTests {
     }
 
     @Test
+    void a_timeout_has_the_frames_of_the_method() {
+        call(ReturnStyle.VALUE, this::waitForBank);
+
+        assertThat(seen).containsExactly(timeout.reason());
+        assertThat(timeout.reason().getStackTrace())
+                .extracting(StackTraceElement::getMethodName)
+                .contains("waitForBank");
+    }
+
+    private Object waitForBank() {
+        run.stop(timeout);
+        return Thread.interrupted();
+    }
+
+    @Test
     void the_result_of_a_cancelled_method_counts() {
         call(ReturnStyle.VALUE, () -> {
             assertThat(run.skip(timeout)).isFalse();

@@ -287,11 +287,25 @@ final class RedisJobStore implements JobStore {
     }
 
     @Override
-    public Mono<Void> fail(Trigger trigger, @Nullable NextAttempt next, Instant now, String report) {
-        return keep(trigger, trigger.generation(), next, now, report);
+    public Mono<Void> keep(Trigger trigger, Any data, Instant now, String report) {
+        return FailedJobs.keep(this, trigger, report, kept -> script.call(
+                        "create",
+                        List.<Object>of(
+                                kept.key(),
+                                JobEncoding.time(now),
+                                JobEncoding.body(kept, data),
+                                FailedJobs.queueOf(kept),
+                                false,
+                                data.toByteArray()))
+                .map(ScriptReply::flag));
     }
 
-    private Mono<Void> keep(Trigger trigger, long number, @Nullable NextAttempt next, Instant now, String report) {
+    @Override
+    public Mono<Boolean> fail(Trigger trigger, @Nullable NextAttempt next, Instant now, String report) {
+        return fail(trigger, trigger.generation(), next, now, report);
+    }
+
+    private Mono<Boolean> fail(Trigger trigger, long number, @Nullable NextAttempt next, Instant now, String report) {
         return end(
                         "fail",
                         trigger,
@@ -304,8 +318,8 @@ final class RedisJobStore implements JobStore {
                                 0,
                                 trigger.progress().failures() + 1),
                         FailedJobs.definition(trigger, report).toByteArray())
-                .filter(ScriptReply::flag)
-                .flatMap(taken -> keep(trigger, number + 1, next, now, report));
+                .flatMap(
+                        reply -> reply.flag() ? fail(trigger, number + 1, next, now, report) : Mono.just(reply.flag()));
     }
 
     @Override

@@ -394,7 +394,8 @@ end
 
 -- Failed triggers (see FailedQueues)
 
--- The result is whether a pending retry or another registration has the key for the copy; nothing is changed then.
+-- The result is whether a pending retry or another registration has the key for the copy; nothing is changed then. Otherwise
+-- whether the trigger was kept follows.
 function operations.fail(key, identity, queue, keptKey, failedAt, keptIdentity, definition, at, progress)
   local job = claimed(key, identity)
   if job then
@@ -405,7 +406,7 @@ function operations.fail(key, identity, queue, keptKey, failedAt, keptIdentity, 
     if keptKey ~= key then finish(job, at, progress) end
   end
   countWrite()
-  add(0)
+  add(0, job and 1 or 0)
 end
 
 function operations.oldest(cursor, queue, latest, limit)

@@ -346,8 +346,13 @@ public final class InMemoryJobs {
         }
 
         @Override
-        public Mono<Void> fail(Trigger trigger, @Nullable NextAttempt next, Instant now, String reason) {
-            return finish(trigger, next);
+        public Mono<Boolean> fail(Trigger trigger, @Nullable NextAttempt next, Instant now, String reason) {
+            return finish(trigger, next).thenReturn(true);
+        }
+
+        @Override
+        public Mono<Void> keep(Trigger trigger, Any data, Instant now, String reason) {
+            return Mono.empty();
         }
 
         @Override

@@ -11,6 +11,7 @@ import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.slf4j.LoggerFactory;
 import org.springframework.core.ResolvableType;
 
 /** Finds the methods that {@link Durable#onFailure} names. */
@@ -22,7 +23,16 @@ final class FailureMethods {
     static void register(List<ProxyRecorder.Target> methods, JobRegistry registry) {
         for (ProxyRecorder.Target method : methods) {
             String name = ((Durable) method.job().annotation()).onFailure();
-            if (!name.isEmpty() && !isHiddenByMock(name, method, methods)) {
+            if (name.isEmpty()) {
+                continue;
+            }
+            if (isHiddenByMock(name, method, methods)) {
+                LoggerFactory.getLogger(FailureMethods.class)
+                        .warn(
+                                "The method '{}' has onFailure = \"{}\", which is not called, because the mock of its interface lacks that method (cure: mock the class of the bean, or declare that method in the interface)",
+                                method.definition().name(),
+                                name);
+            } else {
                 ProxyRecorder.Target found = find(name, method, methods);
                 JsonCodec json = found.arguments().json();
                 registry.onFailure(

@@ -37,12 +37,14 @@ final class TaskLog implements TaskListener {
             TaskLog.class.getClassLoader());
 
     private final TimeSource time;
+    private final KeysOfTests keys;
     private final List<TaskEntry> entries = new ArrayList<>();
     private final Map<String, List<TaskEntry>> byName = new HashMap<>();
     private long bytes;
 
-    TaskLog(TimeSource time) {
+    TaskLog(TimeSource time, KeysOfTests keys) {
         this.time = time;
+        this.keys = keys;
     }
 
     @Override
@@ -70,7 +72,8 @@ final class TaskLog implements TaskListener {
     }
 
     @Override
-    public Mono<Outcome> storing(Job task, Mono<Outcome> write) {
+    public Mono<Outcome> storing(Job task, Mono<Outcome> plainWrite) {
+        Mono<Outcome> write = keys.storing(task.key().name(), plainWrite);
         return Mono.defer(() -> {
             TaskEntry entry = beginStoring(task);
             return entry == null
@@ -151,7 +154,12 @@ final class TaskLog implements TaskListener {
     }
 
     @Override
-    public synchronized void clear() {
+    public void clear() {
+        keys.clear();
+        forgetCalls();
+    }
+
+    synchronized void forgetCalls() {
         entries.clear();
         byName.clear();
         bytes = 0;

@@ -13,7 +13,7 @@ public final class TestEventsReset implements TestExecutionListener {
     public void beforeTestMethod(TestContext context) {
         if (context.hasApplicationContext()) {
             context.getApplicationContext().getBeanProvider(TestEvents.class).ifAvailable(TestEvents::clear);
-            context.getApplicationContext().getBeanProvider(TestTasks.class).ifAvailable(TestTasks::clear);
+            context.getApplicationContext().getBeanProvider(TestTasks.class).ifAvailable(TestTasks::beginTest);
         }
     }
 
@@ -22,7 +22,7 @@ public final class TestEventsReset implements TestExecutionListener {
         if (context.hasApplicationContext()
                 && context.getApplicationContext() instanceof ConfigurableApplicationContext application
                 && application.isActive()) {
-            application.getBeanProvider(TestTasks.class).ifAvailable(TestTasks::deleteHeld);
+            application.getBeanProvider(TestTasks.class).ifAvailable(TestTasks::endTest);
         }
     }
 }

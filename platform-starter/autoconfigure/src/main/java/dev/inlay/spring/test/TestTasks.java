@@ -28,7 +28,8 @@ import java.util.stream.Collectors;
  * <p>A task counts as enqueued whether or not it has run since. It does not count if its transaction was rolled back, if it was dropped as
  * a duplicate, or if a later task has replaced it. A {@code @Transactional} test also sees the tasks of its own transaction.
  *
- * <p>The starter auto-configures the bean in tests. Each test sees only its own tasks. The bean is thread-safe.
+ * <p>The starter auto-configures the bean in tests. Each test sees only its own tasks, and none of them is a duplicate of an earlier test's task.
+ * The bean is thread-safe.
  */
 public final class TestTasks {
 
@@ -36,6 +37,7 @@ public final class TestTasks {
 
     private final JobRegistry registry;
     private final JobClient jobs;
+    private final KeysOfTests keys;
     private final TaskLog log;
     private final Set<String> heldMethods = ConcurrentHashMap.newKeySet();
 
@@ -47,7 +49,8 @@ public final class TestTasks {
     public TestTasks(InlayRuntime runtime) {
         this.registry = runtime.client(JobRegistry.class);
         this.jobs = runtime.client(JobClient.class);
-        this.log = new TaskLog(runtime.client(JobChanges.class).time());
+        this.keys = new KeysOfTests(jobs);
+        this.log = new TaskLog(runtime.client(JobChanges.class).time(), keys);
         registry.tasks().setListener(log);
     }
 
@@ -76,11 +79,21 @@ public final class TestTasks {
 
     /** Discards the tasks that were recorded so far, which does not delete them. This happens automatically before each test. */
     public void clear() {
-        log.clear();
+        log.forgetCalls();
+    }
+
+    void beginTest() {
+        clear();
+        keys.beginTest();
+    }
+
+    void endTest() {
+        keys.endTest();
+        deleteHeld();
     }
 
     /** Leaves no task to a later test that this test did not want to run. */
-    void deleteHeld() {
+    private void deleteHeld() {
         heldMethods.forEach(method -> jobs.blocking().deleteAll(TaskNames.PREFIX + method + ":"));
         release();
     }
@@ -100,7 +113,7 @@ public final class TestTasks {
      * @throws AssertionError if there is no such task, or several. The message lists the tasks of the test
      */
     public <T> EnqueuedTask assertEnqueued(Class<T> type, TaskCall<T> call) {
-        Recorded expected = registry.tasks().record(type, call);
+        Recorded expected = expected(type, call);
         return assertCount(1, expected, entry -> true, "").get(0);
     }
 
@@ -116,7 +129,7 @@ public final class TestTasks {
      * @throws AssertionError if there is no such task, or several. The message lists the tasks of the test
      */
     public <T> EnqueuedTask assertEnqueued(Class<T> type, TaskCall<T> call, TaskOptions options) {
-        Recorded expected = registry.tasks().record(type, call);
+        Recorded expected = expected(type, call);
         return assertCount(1, expected, entry -> entry.has(options), " with " + options)
                 .get(0);
     }
@@ -130,7 +143,20 @@ public final class TestTasks {
      * @throws AssertionError if there is such a task. The message lists the tasks of the test
      */
     public <T> void assertNotEnqueued(Class<T> type, TaskCall<T> call) {
-        assertCount(0, registry.tasks().record(type, call), entry -> true, "");
+        assertCount(0, expected(type, call), entry -> true, "");
+    }
+
+    /** A matcher can also be why the call cannot be recorded, as when its null is unboxed. */
+    private <T> Recorded expected(Class<T> type, TaskCall<T> call) {
+        Recorded recorded;
+        try {
+            recorded = registry.tasks().record(type, call);
+        } catch (RuntimeException e) {
+            MockitoMatchers.refuse();
+            throw e;
+        }
+        MockitoMatchers.refuse();
+        return recorded;
     }
 
     private List<EnqueuedTask> assertCount(

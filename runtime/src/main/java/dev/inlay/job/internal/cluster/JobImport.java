@@ -79,7 +79,8 @@ public record JobImport(JobStore store, AppIdentity app) {
         return failure.isRetried()
                 ? store.create(retry, false, data, true).then()
                 : store.create(retry, true, data, true)
-                        .then(Mono.defer(() -> store.fail(ofMethod, null, failure.time(), failure.reason())));
+                        .then(Mono.defer(() -> store.fail(ofMethod, null, failure.time(), failure.reason())
+                                .then()));
     }
 
     /** The retry of a failed trigger, before the attempt that {@link JobStore#fail} counts. */

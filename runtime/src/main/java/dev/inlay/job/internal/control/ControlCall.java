@@ -53,6 +53,10 @@ public record ControlCall<Q, A>(
     public static final ControlCall<String, JobPosition> POSITION =
             new ControlCall<>("Position", String.class, JobPosition.class, JobPosition::read);
 
+    public static final ControlCall<Follower.Query, Follower> FOLLOWER =
+            new ControlCall<>("Follower", Follower.Query.class, Follower.class, Follower::read);
+    public static final ControlCall<String, String[]> STORED_METHODS = new ControlCall<>(
+            "StoredMethods", String.class, String[].class, (store, none) -> new TaskLookup(store).methodsWithWork());
     public static final ControlCall<TaskFilter, TaskPage> SEARCH_TASKS =
             new ControlCall<>("SearchTasks", TaskFilter.class, TaskPage.class, TaskSearch::page);
     public static final ControlCall<TaskFilter, TaskCount> COUNT_TASKS =
@@ -93,6 +97,8 @@ public record ControlCall<Q, A>(
             SET_RETENTION,
             READ_CONTRACT,
             REPLACE_CONTRACT,
+            FOLLOWER,
+            STORED_METHODS,
             POSITION);
 
     public Mono<A> execute(ApplicationStore store, Q request) {

@@ -35,9 +35,15 @@ public record RunReport(
     /**
      * @param running by the ids of their triggers
      * @param waiting how many jobs of each method wait in the instance
+     * @param texts those of the running tasks whose rows a duplicate can overwrite, by the ids of their triggers
      */
-    public record Active(Map<String, JobRun> running, Map<String, Integer> waiting) {
+    public record Active(Map<String, JobRun> running, Map<String, Integer> waiting, Map<String, TaskText> texts) {
 
-        public static final Active NONE = new Active(Map.of(), Map.of());
+        public static final Active NONE = new Active(Map.of(), Map.of(), Map.of());
+
+        /** An instance of an earlier release has no texts. */
+        public Active {
+            texts = Objects.requireNonNullElse(texts, Map.of());
+        }
     }
 }

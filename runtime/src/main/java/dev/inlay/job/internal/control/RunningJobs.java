@@ -80,18 +80,22 @@ final class RunningJobs {
                 SchedulerDocuments.CANCELLED, HexFormat.of().toHexDigits(expiry.toEpochMilli() ^ Long.MIN_VALUE) + "/");
     }
 
-    /** Returns the ids of the triggers that are to be stopped. */
-    static Mono<String[]> report(ApplicationStore store, RunReport report) {
-        RunReport.Active active = report.active();
-        KeyRange stops = new KeyRange(
+    /** The ids of the triggers that are to be stopped. */
+    static Flux<String> stops(ApplicationStore store) {
+        KeyRange valid = new KeyRange(
                 stopKey(store, store.time().now()),
                 store.all(SchedulerDocuments.CANCELLED).to());
+        return store.documents().scan(valid, STOPS_PER_READ).map(DocumentStore.Document::content);
+    }
+
+    /** Returns the {@link #stops}. */
+    static Mono<String[]> report(ApplicationStore store, RunReport report) {
+        RunReport.Active active = report.active();
         // In this order, a run is always in one of the two.
         return RunHistory.append(store, report.ended(), report.texts(), report.limits())
                 .then(active == null ? Mono.empty() : write(store, report.instance(), active, report.limits()))
                 .then(report.isFirst() ? archiveLost(store, report.limits()) : Mono.empty())
-                .thenMany(store.documents().scan(stops, STOPS_PER_READ))
-                .map(DocumentStore.Document::content)
+                .thenMany(stops(store))
                 .collectList()
                 .map(ids -> ids.toArray(String[]::new));
     }

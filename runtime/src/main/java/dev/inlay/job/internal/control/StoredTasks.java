@@ -37,6 +37,7 @@ final class StoredTasks {
 
     private static final int MAX_OF_QUEUES = 5000;
     private static final int MIN_OF_QUEUE = 50;
+    private static final int CONCURRENT_READS = 10;
 
     private final ApplicationStore store;
     private final JobListing listing;
@@ -44,6 +45,7 @@ final class StoredTasks {
     private final Predicate<TaskInfo> matcher;
     private final NameTable<String> methodsOfJobs = new NameTable<>();
     private final Map<String, JobRun> running = new HashMap<>();
+    private final Map<String, TaskText> textsOfRunning = new HashMap<>();
     private final Instant now;
     private volatile boolean isComplete = true;
 
@@ -55,6 +57,7 @@ final class StoredTasks {
         this.now = store.time().now().truncatedTo(ChronoUnit.MICROS);
         filter.methodsOfJobs().forEach(methodsOfJobs::putForPattern);
         instances.forEach(instance -> running.putAll(instance.active().running()));
+        instances.forEach(instance -> textsOfRunning.putAll(instance.active().texts()));
     }
 
     static Mono<StoredTasks> open(ApplicationStore store, TaskFilter filter) {
@@ -138,7 +141,8 @@ final class StoredTasks {
                 FoundTask.first(
                         claimedQueues()
                                 .concatMap(queue -> listing.walk(queue, JobListing.Place.FIRST, JobListing.PAGE, false))
-                                .map(step -> unordered(step.job(), state)),
+                                .map(step -> unordered(step.job(), state))
+                                .concatWith(followed()),
                         after,
                         needed);
             case RETRYING -> walk.apply(QueueNames.SCHEDULED);
@@ -214,7 +218,26 @@ final class StoredTasks {
         return candidates
                 .distinct(job -> job.trigger().key())
                 .map(job -> unordered(job, stateOf(job)))
-                .map(found -> new FoundTask(found.position(), found.task(), null));
+                .map(found -> new FoundTask(found.position(), found.task(), null))
+                .concatWith(followed());
+    }
+
+    /** The running tasks whose rows their duplicates have overwritten. Only the reports of their instances have them. */
+    private Flux<FoundTask> followed() {
+        return Flux.fromIterable(textsOfRunning.entrySet())
+                .flatMap(each -> followed(each.getKey(), each.getValue()), CONCURRENT_READS);
+    }
+
+    private Mono<FoundTask> followed(String triggerId, TaskText text) {
+        JobRun run = Objects.requireNonNull(running.get(triggerId));
+        TaskInfo task = filter.describe(run, text, TaskState.RUNNING);
+        return !matcher.test(task)
+                ? Mono.empty()
+                : store.find(run.job())
+                        .filter(stored ->
+                                !stored.trigger().attempt().triggerId().equals(triggerId))
+                        .map(other -> new FoundTask(
+                                new TaskPosition(TaskState.RUNNING, run.started(), run.id()), task, null));
     }
 
     private Flux<JobListing.Listed> beginnings(Flux<String> queues) {

@@ -1,5 +1,6 @@
 package dev.inlay.job.internal.control;
 
+import dev.inlay.job.JobRun;
 import dev.inlay.job.TaskInfo;
 import dev.inlay.job.TaskState;
 import dev.inlay.job.internal.store.FailedJobs;
@@ -8,6 +9,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Objects;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -59,6 +61,26 @@ public record TaskFilter(
         Predicate<TaskInfo> hasText = task -> task.name().endsWith(nameEnd)
                 || textsOf(task).anyMatch(each -> each.toLowerCase(Locale.ROOT).contains(part));
         return task -> has(task.state()) && hasMethod(task.method()) && (part.isEmpty() || hasText.test(task));
+    }
+
+    /** Whether the search is for the task of a run, in whichever state. */
+    public boolean isFor(JobRun run, TaskText text) {
+        return matcher().test(describe(run, text, Objects.requireNonNullElse(state, TaskState.RUNNING)));
+    }
+
+    /** A task as far as its run tells. */
+    TaskInfo describe(JobRun run, TaskText text, TaskState current) {
+        return new TaskInfo(
+                run.job(),
+                run.method(),
+                current,
+                run.started(),
+                run.attempt() - 1,
+                text.key() == null ? TaskNames.keyOf(run.job()) : text.key(),
+                text.label(),
+                withArguments ? text.arguments() : null,
+                run.id(),
+                null);
     }
 
     /** The random part of a name would match any number now and then, so the name of a task matches only from its beginning. */

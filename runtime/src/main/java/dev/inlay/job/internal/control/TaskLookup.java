@@ -3,6 +3,7 @@ package dev.inlay.job.internal.control;
 import dev.inlay.job.internal.store.FailedJobs;
 import dev.inlay.job.internal.store.JobListing;
 import dev.inlay.job.internal.store.KeyRange;
+import dev.inlay.job.internal.store.QueueNames;
 import dev.inlay.job.internal.trigger.SearchTags;
 import dev.inlay.job.internal.trigger.TaskNames;
 import java.util.List;
@@ -23,6 +24,19 @@ record TaskLookup(ApplicationStore store) {
                         tasks,
                         KeyRange.of(store.keyPrefix() + TaskNames.prefixOf(method))
                                 .to()));
+    }
+
+    /** The methods that have stored tasks, failed triggers or a history. */
+    Mono<String[]> methodsWithWork() {
+        Flux<String> ofFailed = store.jobs()
+                .failedTriggers()
+                .queues(store.failedPrefix(), store.time().now())
+                .flatMapIterable(queues -> queues)
+                .map(QueueNames::methodOfFailed);
+        return Flux.concat(methods(), ofFailed, RunHistory.methods(store))
+                .distinct()
+                .collectList()
+                .map(names -> names.toArray(String[]::new));
     }
 
     private Mono<String> firstMethodAfter(String tasks, String key) {

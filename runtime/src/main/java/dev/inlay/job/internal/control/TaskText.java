@@ -24,7 +24,7 @@ public record TaskText(
     public static final String LABEL = "inlay.label";
     public static final String KEY = "inlay.key";
 
-    static final TaskText NONE = new TaskText(null, null, null);
+    public static final TaskText NONE = new TaskText(null, null, null);
 
     private static final int MAX_LENGTH = 200;
 
@@ -56,9 +56,8 @@ public record TaskText(
         return text.equals(NONE) ? null : text;
     }
 
-    /** Null if the task has none. */
-    public static @Nullable String labelOf(String job, String dataType) {
-        return of(job, dataType, null).label();
+    public static TaskText withoutArguments(String job, String dataType) {
+        return of(job, dataType, null);
     }
 
     private static TaskText of(String job, String dataType, @Nullable String arguments) {

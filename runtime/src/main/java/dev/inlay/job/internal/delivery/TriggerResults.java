@@ -1,10 +1,12 @@
 package dev.inlay.job.internal.delivery;
 
+import dev.inlay.app.JobMessages;
 import dev.inlay.internal.schedule.DeclineTimeout;
 import dev.inlay.internal.schedule.NextAttempt;
 import dev.inlay.internal.schedule.Outcome;
 import dev.inlay.internal.schedule.TriggerLog;
 import dev.inlay.internal.schedule.TriggerRule;
+import dev.inlay.job.internal.control.Follower;
 import dev.inlay.job.internal.store.FailureReport;
 import dev.inlay.job.internal.store.JobStore;
 import dev.inlay.job.internal.trigger.JobKeys;
@@ -70,7 +72,6 @@ final class TriggerResults {
         }
         if (step.isUsedUp()) {
             listener.usedUp(trigger);
-            TriggerLog.usedUp(nameOf(trigger), outcome);
         }
         NextAttempt next = step.next();
         if (next == null && outcome.kind() == Outcome.Kind.COMMITTED) {
@@ -80,15 +81,47 @@ final class TriggerResults {
         }
         write(
                 trigger,
-                step.isUsedUp()
-                        ? store.fail(
-                                trigger, next, now, new FailureReport(outcome.reason(), outcome.stackTrace()).text())
+                step.isUsedUp() || outcome.task() != null
+                        ? recordFailure(trigger, step, outcome, now)
                         : store.finish(trigger, next),
                 () -> {
                     if (next != null) {
                         alarm.wakeAt(next.at());
                     }
                 });
+    }
+
+    private Mono<Void> recordFailure(Trigger trigger, TriggerRule.Step step, Outcome outcome, Instant now) {
+        String report = new FailureReport(outcome.reason(), outcome.stackTrace()).text();
+        Outcome.FailedTask task = outcome.task();
+        Mono<Boolean> inOwnRow = step.isUsedUp()
+                ? store.fail(trigger, step.next(), now, report)
+                : store.finish(trigger, step.next()).thenReturn(false);
+        return inOwnRow.flatMap(isKept -> isKept || task == null
+                        ? Mono.just(isKept)
+                        : isDisplaced(trigger, task, step.isUsedUp())
+                                .delayUntil(isDisplaced -> isDisplaced
+                                        ? store.keep(trigger, JobMessages.data(task.data()), now, report)
+                                        : Mono.empty()))
+                .doOnNext(isKept -> {
+                    if (isKept && !step.isUsedUp()) {
+                        thread.execute(() -> listener.usedUp(trigger));
+                    }
+                    if (isKept || step.isUsedUp()) {
+                        TriggerLog.usedUp(nameOf(trigger), outcome, isKept);
+                    }
+                })
+                .then();
+    }
+
+    /** A duplicate that the instance has seen may have ended by now, and one that it has not seen may have come before the write. */
+    private Mono<Boolean> isDisplaced(Trigger trigger, Outcome.FailedTask task, boolean isUsedUp) {
+        if (task.isFollowed()) {
+            return Mono.just(true);
+        }
+        Follower.Query run = Follower.Query.of(
+                trigger.name(), trigger.attempt().triggerId(), task.data().value());
+        return Follower.inStore(store, trigger.key(), run).map(follower -> follower.displaces(isUsedUp));
     }
 
     private String nameOf(Trigger trigger) {

@@ -10,6 +10,7 @@ import dev.inlay.internal.schedule.UndeliveredException;
 import dev.inlay.job.JobContext;
 import dev.inlay.job.JobRun;
 import dev.inlay.job.internal.delivery.TriggerClaim;
+import dev.inlay.job.internal.trigger.TaskNames;
 import dev.inlay.job.internal.trigger.TriggerAttempt;
 import dev.inlay.scheduler.DueJob;
 import dev.inlay.scheduler.JobData;
@@ -141,6 +142,11 @@ public final class ActiveRun implements JobContext {
 
     String method() {
         return method;
+    }
+
+    /** Whether a duplicate can overwrite the row of this run. A failed trigger that is retried has a row of its own. */
+    boolean canBeFollowed() {
+        return TaskNames.methodOf(name()) != null && TaskNames.hasKey(name()) && !job.isRetry();
     }
 
     /** Null if the scheduler keeps no runs. */

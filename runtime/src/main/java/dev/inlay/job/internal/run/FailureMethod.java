@@ -4,6 +4,7 @@ import dev.inlay.codec.JsonText;
 import dev.inlay.error.ErrorMessages;
 import dev.inlay.internal.schedule.UndeliveredException;
 import dev.inlay.job.TaskFailure;
+import dev.inlay.job.internal.control.TaskText;
 import dev.inlay.job.internal.trigger.TaskNames;
 import dev.inlay.scheduler.Job;
 import dev.inlay.scheduler.JobData;
@@ -12,12 +13,14 @@ import dev.inlay.scheduler.JobSchedulerException;
 import dev.inlay.scheduler.JobSchedulerException.Reason;
 import dev.inlay.scheduler.JobTarget;
 import dev.inlay.time.TimeSource;
+import dev.inlay.time.internal.FatalErrorException;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import reactor.core.publisher.Mono;
@@ -76,13 +79,17 @@ public record FailureMethod(JobDefinition method, int arguments, Function<TaskFa
         return error instanceof JobSchedulerException failure && failure.reason() == reason;
     }
 
-    /** Has the context and the concurrency key of the failed task. Its key is the same if the last attempt is repeated. */
+    /** Has the context and the concurrency key of the failed task, and is found by its key and its label. Its name is the same if the last attempt is repeated. */
     private Job task(JobRegistry registry, ActiveRun run, byte[] data, Throwable failure) {
         String failed = run.job().data().type();
         String type = TaskData.withConcurrencyKey(
                 DataTypes.withContext(DataTypes.contextOf(failed)), TaskData.concurrencyKeyOf(failed));
+        String name = TaskNames.of(method.name(), run.workId() + ":" + run.dueTime());
+        TaskText text = TaskText.withoutArguments(run.name(), failed);
+        type = foundBy(TaskText.KEY, text.key(), name, type, registry);
+        type = foundBy(TaskText.LABEL, text.label(), name, type, registry);
         return new Job(
-                new JobKey(JobTarget.APPLICATION, TaskNames.of(method.name(), run.workId() + ":" + run.dueTime())),
+                new JobKey(JobTarget.APPLICATION, name),
                 null,
                 "0s",
                 null,
@@ -91,17 +98,26 @@ public record FailureMethod(JobDefinition method, int arguments, Function<TaskFa
                 method.policy().fallback());
     }
 
+    private static String foundBy(String entry, @Nullable String text, String task, String type, JobRegistry registry) {
+        if (text == null) {
+            return type;
+        }
+        registry.tasks().index(task, text);
+        return DataTypes.withEntry(type, entry, text);
+    }
+
     private byte[] argumentsFor(ActiveRun run, byte[] data, Throwable failure) {
         List<byte[]> stored = arguments == 0 || data.length == 0 ? List.of() : JsonText.elements(data);
         List<byte[]> all = new ArrayList<>();
         for (int i = 0; i < arguments; i++) {
             all.add(i < stored.size() ? stored.get(i) : "null".getBytes(StandardCharsets.UTF_8));
         }
+        Throwable thrown = FatalErrorException.unwrap(failure);
         all.add(encode.apply(new TaskFailure(
                 run.name(),
                 run.attempt(),
-                failure.getClass().getName(),
-                FailureText.shorten(Objects.requireNonNullElse(failure.getMessage(), ""), MAX_MESSAGE),
+                thrown.getClass().getName(),
+                FailureText.shorten(Objects.requireNonNullElse(thrown.getMessage(), ""), MAX_MESSAGE),
                 run.traceOf(failure))));
         return JsonText.list(all);
     }

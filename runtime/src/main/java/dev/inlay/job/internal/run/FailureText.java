@@ -3,6 +3,7 @@ package dev.inlay.job.internal.run;
 import dev.inlay.error.ErrorMessages;
 import dev.inlay.internal.failure.StackTraces;
 import dev.inlay.internal.schedule.Outcome;
+import dev.inlay.time.internal.FatalErrorException;
 
 /** An exception as the history and a failed trigger keep it. */
 final class FailureText {
@@ -13,7 +14,7 @@ final class FailureText {
     private FailureText() {}
 
     static String of(Throwable failure) {
-        return StackTraces.of(failure, Outcome.MAX_STACK_TRACE);
+        return StackTraces.of(FatalErrorException.unwrap(failure), Outcome.MAX_STACK_TRACE);
     }
 
     /** Does not split a character. */
@@ -26,7 +27,7 @@ final class FailureText {
     /** The type and the message of an exception, and those of its root cause unless the message repeats them. */
     static String summary(Throwable failure) {
         Throwable root = ErrorMessages.rootCause(failure);
-        String outer = typeAndMessage(failure);
+        String outer = typeAndMessage(FatalErrorException.unwrap(failure));
         String inner = typeAndMessage(root);
         String shortened = shorten(outer, MAX_WRAPPER);
         return outer.equals(inner) || shortened.contains(inner) ? outer : shortened + ", caused by " + inner;

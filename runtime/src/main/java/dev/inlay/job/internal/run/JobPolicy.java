@@ -5,6 +5,7 @@ import dev.inlay.internal.delivery.Backoff;
 import dev.inlay.internal.delivery.Jitter;
 import dev.inlay.internal.schedule.Outcome;
 import dev.inlay.scheduler.FailurePolicy;
+import dev.inlay.time.internal.FatalErrorException;
 import java.time.Duration;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -45,18 +46,13 @@ public record JobPolicy(
 
     /** Null if the failure policy of the job decides. */
     Outcome.@Nullable RetryDecision after(int attempt, Throwable failure) {
-        if (failure instanceof CrashLoopException || noRetryFor.stream().anyMatch(type -> type.isInstance(failure))) {
+        Throwable thrown = FatalErrorException.unwrap(failure);
+        if (thrown instanceof CrashLoopException || noRetryFor.stream().anyMatch(type -> type.isInstance(thrown))) {
             return new Outcome.RetryDecision(null);
         }
         return attempts == 0
                 ? null
                 : new Outcome.RetryDecision(attempt < attempts ? Jitter.shorten(backoff.after(attempt), JITTER) : null);
-    }
-
-    /** Whether no attempt follows this failed one. */
-    boolean isLast(int attempt, Throwable failure) {
-        Outcome.RetryDecision retry = after(attempt, failure);
-        return retry != null && retry.delay() == null;
     }
 
     /** The nearest failure policy, for a scheduler that does not let the method decide. */

@@ -8,6 +8,7 @@ import dev.inlay.job.JobRun;
 import dev.inlay.job.internal.control.ControlCall;
 import dev.inlay.job.internal.control.HistoryLimits;
 import dev.inlay.job.internal.control.JobControl;
+import dev.inlay.job.internal.control.TaskText;
 import dev.inlay.job.internal.delivery.MethodOffer;
 import dev.inlay.job.internal.delivery.TriggerClaim;
 import dev.inlay.job.internal.trigger.NameTable;
@@ -30,6 +31,7 @@ import java.util.TreeSet;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.TimeUnit;
+import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.stream.Stream;
@@ -274,6 +276,11 @@ public final class JobRegistry {
     /** Reports the runs of this instance to the scheduler now. Never fails. */
     public Mono<Void> report() {
         return withReporter(RunReporter::report);
+    }
+
+    /** @param watcher gets each run that ends in this instance until the result is disposed, when the next report has it. It must not block */
+    public Disposable watchEnds(BiConsumer<JobRun, TaskText> watcher) {
+        return reporter().watchEnds(watcher);
     }
 
     private Mono<Void> withReporter(Function<RunReporter, Mono<Void>> call) {

@@ -112,8 +112,9 @@ public final class MethodRunner {
         }
         Mono<Void> check = checkAfterWait(
                 new TriggerRef(definition.name(), run.name(), trigger, run.job().isRetry()));
-        Mono<Boolean> attempt = withFailureMethod(run, data, call)
-                .onErrorMap(failure -> withRetry(run, failure))
+        Mono<Boolean> attempt = call.onErrorResume(
+                        FailedAttempt::counts,
+                        failure -> new FailedAttempt(run, data, failure, definition.policy()).conclude(registry, time))
                 .thenReturn(true);
         Function<Mono<Boolean>, Mono<Boolean>> admitted = mayStart -> admit(inOrder(check, mayStart)
                 .onErrorMap(JobSchedulerException.class, UndeliveredException::new)
@@ -181,32 +182,6 @@ public final class MethodRunner {
                                 "The job '{}' has failed after its transaction had committed, so it is not repeated",
                                 run.name(),
                                 failure)));
-    }
-
-    private Mono<Void> withFailureMethod(ActiveRun run, byte[] data, Mono<Void> call) {
-        FailureMethod afterLast = registry.failureMethodOf(definition.name());
-        return afterLast == null
-                ? call
-                : call.onErrorResume(
-                        failure ->
-                                isFailedAttempt(failure) && definition.policy().isLast(run.attempt(), failure),
-                        failure -> afterLast
-                                .enqueue(registry, run, data, failure, time)
-                                .then(Mono.error(failure)));
-    }
-
-    private static boolean isFailedAttempt(Throwable failure) {
-        return !(failure instanceof OutcomeException || failure instanceof UndeliveredException);
-    }
-
-    private Throwable withRetry(ActiveRun run, Throwable failure) {
-        if (!isFailedAttempt(failure)) {
-            return failure;
-        }
-        Outcome.RetryDecision retry = definition.policy().after(run.attempt(), failure);
-        boolean mayBeLast = retry == null || retry.delay() == null;
-        return new OutcomeException(new Outcome(
-                Outcome.Kind.FAILED, FailureText.summary(failure), retry, mayBeLast ? run.traceOf(failure) : ""));
     }
 
     private void warnOfOtherScheduler() {

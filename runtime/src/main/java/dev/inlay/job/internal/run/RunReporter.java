@@ -27,10 +27,12 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.BiConsumer;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import reactor.core.Disposable;
 import reactor.core.publisher.Mono;
 
 /**
@@ -51,10 +53,14 @@ final class RunReporter {
     /** For the same reason, the runs in progress share this size for their logs. */
     private static final long MAX_RUNNING_LOGS = 128 << 10;
 
+    /** And this size for the labels and arguments of tasks with a key. */
+    private static final long MAX_RUNNING_TEXTS = 64 << 10;
+
     private final JobRegistry registry;
     private final TimeSource time;
     private final String id = RandomIds.uuid();
     private final Set<ActiveRun> active = ConcurrentHashMap.newKeySet();
+    private final Set<BiConsumer<JobRun, TaskText>> watchers = ConcurrentHashMap.newKeySet();
     private final Limiter reports;
     private final Alarm alarm;
     private final RateLimit warnings;
@@ -115,7 +121,22 @@ final class RunReporter {
                 }
             }
         }
+        if (result != null && !watchers.isEmpty()) {
+            TaskText found = textOf(run);
+            watchers.forEach(watcher -> watcher.accept(result, found));
+        }
         return result;
+    }
+
+    private TaskText textOf(ActiveRun run) {
+        return Objects.requireNonNullElse(
+                TaskText.forHistory(run.name(), run.job().data(), registry.keepsArguments()), TaskText.NONE);
+    }
+
+    /** See {@link JobRegistry#watchEnds}. */
+    Disposable watchEnds(BiConsumer<JobRun, TaskText> watcher) {
+        watchers.add(watcher);
+        return () -> watchers.remove(watcher);
     }
 
     private void grow(Ended added) {
@@ -177,16 +198,24 @@ final class RunReporter {
     private synchronized RunReport next() {
         Map<String, JobRun> running = new HashMap<>();
         Map<String, Integer> waiting = new HashMap<>();
+        Map<String, TaskText> ofRunning = new HashMap<>();
+        long textRoom = MAX_RUNNING_TEXTS;
         long maxLogSize = MAX_RUNNING_LOGS / Math.max(1, active.size());
         for (ActiveRun run : active) {
             JobRun snapshot = run.snapshot(instance.get(), maxLogSize);
             if (snapshot == null) {
                 waiting.merge(run.method(), 1, Integer::sum);
             } else if (running.size() < MAX_RUNNING) {
-                running.put(Objects.requireNonNull(run.triggerId()), snapshot);
+                String trigger = Objects.requireNonNull(run.triggerId());
+                running.put(trigger, snapshot);
+                if (run.canBeFollowed()) {
+                    TaskText text = textOf(run);
+                    textRoom -= text.size();
+                    ofRunning.put(trigger, textRoom < 0 ? TaskText.NONE : text);
+                }
             }
         }
-        RunReport.Active current = new RunReport.Active(running, waiting);
+        RunReport.Active current = new RunReport.Active(running, waiting, ofRunning);
         Instant now = time.now();
         boolean isKnown = current.equals(reported)
                 && (active.isEmpty()

@@ -101,10 +101,16 @@ public final class TaskEnqueuing {
 
     /** Has no effect unless the job is a task with both a key and a label. */
     public void indexLabel(String job, String dataType) {
-        String label = TaskNames.hasKey(job) ? TaskText.labelOf(job, dataType) : null;
+        String label =
+                TaskNames.hasKey(job) ? TaskText.withoutArguments(job, dataType).label() : null;
         if (label != null) {
-            labels().add(job, label);
+            index(job, label);
         }
+    }
+
+    /** Lets a search find a task by a text that its name has no tag for. */
+    void index(String task, String text) {
+        labels().add(task, text);
     }
 
     /** Created on demand, so that an application without such tasks does not pay for it. */

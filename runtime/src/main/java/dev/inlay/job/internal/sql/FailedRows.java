@@ -1,5 +1,6 @@
 package dev.inlay.job.internal.sql;
 
+import com.google.protobuf.Any;
 import dev.inlay.internal.sql.Session;
 import dev.inlay.job.internal.store.FailedJobs;
 import dev.inlay.job.internal.trigger.JobKeys;
@@ -14,14 +15,21 @@ record FailedRows(JobRows rows) {
 
     /**
      * Copies a trigger that is in this queue, in place of an earlier one of the same registration, or under the next id while that one
-     * is retried. The data stay in the database.
+     * is retried. The data stay in the database. Returns false if the trigger is not in the queue.
      */
-    void keep(Session session, Trigger trigger, String queue, Instant failed, String report) throws SQLException {
+    boolean keep(Session session, Trigger trigger, String queue, Instant failed, String report) throws SQLException {
         for (long number = trigger.generation(); ; number++) {
-            if (copy(session, trigger, number, queue, failed, report) || !isClaimed(session, trigger, queue)) {
-                return;
+            boolean isCopied = copy(session, trigger, number, queue, failed, report);
+            if (isCopied || !isClaimed(session, trigger, queue)) {
+                return isCopied;
             }
         }
+    }
+
+    /** For a failed trigger that has no row to be copied from. Changes no row if its key is taken. */
+    Update insert(Trigger kept, Any data, Instant failed) {
+        return new Update(
+                rows.dialect().insertIfAbsent(), () -> rows.values(kept, FailedJobs.queueOf(kept), failed, data));
     }
 
     private boolean isClaimed(Session session, Trigger trigger, String queue) throws SQLException {

@@ -13,6 +13,7 @@ import dev.inlay.job.internal.trigger.Trigger;
 import dev.inlay.protocol.internal.scheduler.NamedJob;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.time.Instant;
 import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 
@@ -104,6 +105,11 @@ record JobRows(JobScope scope, JobDialect dialect) {
 
     /** The values of the columns of {@link #ALL}. */
     @Nullable Object[] values(Trigger trigger, String queue, @Nullable Any data) {
+        return values(trigger, queue, trigger.progress().due(), data);
+    }
+
+    /** @param at orders the job in its queue */
+    @Nullable Object[] values(Trigger trigger, String queue, Instant at, @Nullable Any data) {
         Progress progress = trigger.progress();
         long due = Micros.of(progress.due());
         String key = scope.stored(trigger.key());
@@ -114,7 +120,7 @@ record JobRows(JobScope scope, JobDialect dialect) {
             progress.triggered(),
             progress.failures(),
             scope.stored(queue),
-            due,
+            Micros.of(at),
             due,
             Micros.of(progress.created()),
             trigger.job().toByteArray(),

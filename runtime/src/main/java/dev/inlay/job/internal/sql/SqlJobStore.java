@@ -8,6 +8,7 @@ import dev.inlay.internal.sql.Work;
 import dev.inlay.job.internal.TaskTable;
 import dev.inlay.job.internal.sql.ReplicaTable.Snapshot;
 import dev.inlay.job.internal.store.DocumentStore;
+import dev.inlay.job.internal.store.FailedJobs;
 import dev.inlay.job.internal.store.JobListing;
 import dev.inlay.job.internal.store.JobStore;
 import dev.inlay.job.internal.store.QueueNames;
@@ -345,12 +346,19 @@ public class SqlJobStore implements JobStore {
     }
 
     @Override
-    public Mono<Void> fail(Trigger trigger, @Nullable NextAttempt next, Instant now, String report) {
+    public Mono<Boolean> fail(Trigger trigger, @Nullable NextAttempt next, Instant now, String report) {
         return scheduling(next, writes.transaction(session -> {
-                    failedRows.keep(session, trigger, replicas.ownQueue(), now, report);
-                    return claims.finish(trigger, next).execute(session);
-                }))
-                .then();
+            boolean isKept = failedRows.keep(session, trigger, replicas.ownQueue(), now, report);
+            claims.finish(trigger, next).execute(session);
+            return isKept;
+        }));
+    }
+
+    @Override
+    public Mono<Void> keep(Trigger trigger, Any data, Instant now, String report) {
+        return FailedJobs.keep(this, trigger, report, kept -> writes.update(
+                        failedRows.insert(kept, data, now), data.getSerializedSize())
+                .map(inserted -> inserted > 0));
     }
 
     @Override

@@ -1,9 +1,11 @@
 package dev.inlay.job.internal.sql;
 
+import com.google.protobuf.Any;
 import dev.inlay.internal.sql.Row;
 import dev.inlay.internal.sql.Session;
 import dev.inlay.job.OnDuplicate;
 import dev.inlay.job.TaskReceipt;
+import dev.inlay.job.internal.run.TaskData;
 import dev.inlay.job.internal.store.QueueNames;
 import dev.inlay.job.internal.store.QueuedJob;
 import dev.inlay.job.internal.trigger.DuplicateRule;
@@ -86,7 +88,7 @@ final class StagedChoices {
         for (Trigger task : staged) {
             String key = StagedTasks.finalKeyOf(task);
             long created = Micros.of(task.progress().created());
-            if (takesKey(choice, created, holders.get(key))) {
+            if (takesKey(session, key, choice, created, holders.get(key))) {
                 winners.put(key, task);
                 holders.put(key, new Holder(created, false));
             }
@@ -101,15 +103,32 @@ final class StagedChoices {
         return new Batch(staged.size() == BATCH, rename(session, winners));
     }
 
-    /** Replicas promote side by side, so an earlier task can come after a later one, which it must not replace. */
-    private static boolean takesKey(OnDuplicate choice, long created, @Nullable Holder holder) {
+    /**
+     * Replicas and staged queues promote side by side, so an earlier task can come after a later one. It yields to that one only if that one
+     * would have replaced it.
+     */
+    private boolean takesKey(Session session, String key, OnDuplicate choice, long created, @Nullable Holder holder)
+            throws SQLException {
         if (holder == null) {
             return true;
         }
         TaskReceipt.Outcome outcome = DuplicateRule.outcome(choice, holder.isClaimed());
         return outcome == TaskReceipt.Outcome.REPLACED
-                ? holder.created() <= created
+                ? holder.created() <= created || !isReplacement(session, key)
                 : outcome != TaskReceipt.Outcome.DROPPED;
+    }
+
+    private boolean isReplacement(Session session, String key) throws SQLException {
+        return session.query(
+                        "select data from " + scope.jobs() + " where job_key = ?",
+                        StagedChoices::choiceOfRow,
+                        scope.stored(key))
+                .contains(OnDuplicate.REPLACE);
+    }
+
+    private static OnDuplicate choiceOfRow(Row row) {
+        Any data = JobRows.data(row);
+        return data == null ? OnDuplicate.DROP : TaskData.onDuplicateOf(data.getTypeUrl());
     }
 
     /** The statement is always the same, so that it is only compiled once. */

@@ -10,6 +10,7 @@ import dev.inlay.job.internal.trigger.Micros;
 import dev.inlay.job.internal.trigger.TaskNames;
 import dev.inlay.job.internal.trigger.Trigger;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -30,12 +31,16 @@ public final class TaskInserts {
     /** A task with its data. */
     public record NewTask(Trigger first, Any data) {
 
+        private OnDuplicate choice() {
+            return TaskData.onDuplicateOf(data.getTypeUrl());
+        }
+
         private Destination destination() {
             String queue = queueOf(first);
             if (!TaskNames.hasKey(first.name())) {
                 return new Destination(queue, null);
             }
-            OnDuplicate choice = TaskData.onDuplicateOf(data.getTypeUrl());
+            OnDuplicate choice = choice();
             boolean isPlain = choice == OnDuplicate.DROP && !queue.startsWith(QueueNames.PARKED_FOR_KEY);
             return new Destination(queue, isPlain ? StagedTasks.QUEUE + queue : StagedChoices.queueOf(choice));
         }
@@ -76,7 +81,8 @@ public final class TaskInserts {
      *
      * @param wake after the commit, gets each queue that has grown, with the earliest of the new due times
      */
-    public Mono<Runnable> insert(TaskTable.Caller caller, List<NewTask> tasks, BiConsumer<String, Instant> wake) {
+    public Mono<Runnable> insert(TaskTable.Caller caller, List<NewTask> all, BiConsumer<String, Instant> wake) {
+        List<NewTask> tasks = withoutDuplicates(all);
         return access.nameFor(caller)
                 .flatMap(table -> {
                     Update insert = dialect.insertTasks(
@@ -85,6 +91,32 @@ public final class TaskInserts {
                             .update(insert.sql(), insert.parameters().get());
                 })
                 .map(inserted -> afterCommit(tasks, wake));
+    }
+
+    /**
+     * Decides among the tasks of one statement, in their order. After the commit, that order is lost: their times of creation can be equal, and
+     * their staged queues are promoted apart.
+     */
+    private static List<NewTask> withoutDuplicates(List<NewTask> tasks) {
+        if (tasks.size() == 1
+                || tasks.stream()
+                        .noneMatch(task -> TaskNames.hasKey(task.first().name()))) {
+            return tasks;
+        }
+        Map<String, List<NewTask>> byKey = new LinkedHashMap<>();
+        for (NewTask task : tasks) {
+            List<NewTask> kept = byKey.computeIfAbsent(task.first().key(), absent -> new ArrayList<>(1));
+            if (task.choice() == OnDuplicate.REPLACE) {
+                kept.clear();
+            }
+            // If a running task makes the earlier one a duplicate, this one has to follow that run.
+            boolean mayFollow = task.choice() == OnDuplicate.RUN_AGAIN
+                    && kept.stream().allMatch(earlier -> earlier.choice() == OnDuplicate.DROP);
+            if (kept.isEmpty() || mayFollow) {
+                kept.add(task);
+            }
+        }
+        return byKey.values().stream().flatMap(List::stream).toList();
     }
 
     /** Looks up the table before the first transaction needs it. */

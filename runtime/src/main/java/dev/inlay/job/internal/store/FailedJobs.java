@@ -1,5 +1,6 @@
 package dev.inlay.job.internal.store;
 
+import dev.inlay.internal.schedule.Progress;
 import dev.inlay.job.JobMethodStatus;
 import dev.inlay.job.internal.trigger.JobKeys;
 import dev.inlay.job.internal.trigger.TaskNames;
@@ -12,6 +13,10 @@ import dev.inlay.scheduler.JobTarget;
 import java.time.Instant;
 import java.util.HexFormat;
 import java.util.Objects;
+import java.util.concurrent.ThreadLocalRandom;
+import java.util.function.Function;
+import reactor.core.publisher.Flux;
+import reactor.core.publisher.Mono;
 
 /**
  * How each store keeps a trigger whose attempts are used up: as a job that is triggered once, in the queue of the failed triggers of its method,
@@ -77,6 +82,39 @@ public final class FailedJobs {
         NamedJob.Builder once = trigger.job().toBuilder().setUnknownFields(ExtraFields.reason(report));
         once.getJobBuilder().clearSchedule().clearTtl().clearRepeats().setDueTime("0s");
         return once.build();
+    }
+
+    /**
+     * {@link JobStore#keep} for a store that has its failed triggers among its jobs.
+     *
+     * @param insert puts a failed trigger into {@link #queueOf its queue}, and returns false if its key is taken
+     */
+    public static Mono<Void> keep(
+            JobStore store, Trigger trigger, String report, Function<Trigger, Mono<Boolean>> insert) {
+        Progress last = trigger.progress();
+        Progress progress = new Progress(last.created(), last.due(), 0, last.failures() + 1);
+        NamedJob definition = definition(trigger, report);
+        return Flux.range(0, Integer.MAX_VALUE)
+                .map(taken -> new Trigger(
+                        key(trigger, trigger.generation() + taken),
+                        ThreadLocalRandom.current().nextLong(),
+                        trigger.target(),
+                        progress,
+                        definition,
+                        trigger.dataBytes()))
+                .concatMap(
+                        kept -> insert.apply(kept).flatMap(isNew -> isNew ? Mono.just(true) : isKept(store, kept)), 0)
+                .any(isKept -> isKept)
+                .then();
+    }
+
+    /** Whether the key of a failed trigger belongs to the same registration, as after a write whose reply was lost. */
+    private static Mono<Boolean> isKept(JobStore store, Trigger kept) {
+        return store.find(kept.key())
+                .map(QueuedJob::trigger)
+                .filter(other -> other.name().equals(kept.name())
+                        && other.progress().created().equals(kept.progress().created()))
+                .hasElement();
     }
 
     public static FailureReport reportOf(Trigger kept) {

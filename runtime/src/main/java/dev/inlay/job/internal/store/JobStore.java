@@ -1,11 +1,13 @@
 package dev.inlay.job.internal.store;
 
 import com.google.protobuf.Any;
+import dev.inlay.app.JobMessages;
 import dev.inlay.internal.schedule.NextAttempt;
 import dev.inlay.job.internal.TaskTable;
 import dev.inlay.job.internal.trigger.JobKeys;
 import dev.inlay.job.internal.trigger.Trigger;
 import dev.inlay.protocol.internal.scheduler.NamedJob;
+import dev.inlay.scheduler.JobData;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
@@ -96,6 +98,11 @@ public interface JobStore {
     /** The job with this key, with its data; empty if there is none. */
     Mono<NamedJob> get(String key);
 
+    /** The data of the job with this key; empty if there is no such job. */
+    default Mono<JobData> dataOf(String key) {
+        return get(key).map(job -> JobMessages.data(job.getJob().getData()));
+    }
+
     /** The jobs whose keys start with a prefix, {@linkplain KeyRange#withoutTasks without tasks}, in the order of their keys. Fails with {@link ListTooLongException}. */
     Mono<List<NamedJob>> list(String prefix);
 
@@ -158,8 +165,12 @@ public interface JobStore {
      * The same for a trigger whose attempts are used up, which is kept as a failed one in the same transaction; see {@link FailedJobs}.
      *
      * @param report see {@link FailureReport#text}
+     * @return false if the trigger is not claimed any more, so that nothing was kept
      */
-    Mono<Void> fail(Trigger trigger, @Nullable NextAttempt next, Instant now, String report);
+    Mono<Boolean> fail(Trigger trigger, @Nullable NextAttempt next, Instant now, String report);
+
+    /** Keeps a trigger as {@link #fail} does, although its job has been replaced. Leaves the replacement alone, and can be repeated. */
+    Mono<Void> keep(Trigger trigger, Any data, Instant now, String report);
 
     /** The triggers that {@link #fail} has kept. */
     FailedTriggerStore failedTriggers();

@@ -4,6 +4,7 @@ import com.google.protobuf.ByteString;
 import com.google.protobuf.Message;
 import com.google.protobuf.UnknownFieldSet;
 import com.google.protobuf.UnknownFieldSet.Field;
+import com.google.protobuf.UnsafeByteOperations;
 import dev.inlay.internal.schedule.Outcome;
 import dev.inlay.job.internal.delivery.MethodOffer;
 import dev.inlay.job.internal.store.SchedulerDocuments;
@@ -13,6 +14,7 @@ import dev.inlay.protocol.internal.scheduler.WatchJobsRequest;
 import dev.inlay.protocol.internal.scheduler.WatchJobsRequestResult;
 import dev.inlay.protocol.internal.scheduler.WatchJobsRequestResultStatus;
 import dev.inlay.protocol.internal.scheduler.WatchJobsResponse;
+import dev.inlay.scheduler.JobData;
 import java.time.Duration;
 import java.util.Iterator;
 import java.util.List;
@@ -47,6 +49,12 @@ public final class ExtraFields {
 
     private static final int STACK_TRACE = 1020;
 
+    /** The parts of an {@link Outcome.FailedTask}. */
+    private static final int TASK_TYPE = 1021;
+
+    private static final int TASK_VALUE = 1022;
+    private static final int TASK_FOLLOWED = 1023;
+
     private static final Field TRUE = Field.newBuilder().addVarint(1).build();
     private static final UnknownFieldSet IS_LAST_ATTEMPT =
             UnknownFieldSet.newBuilder().addField(LAST_ATTEMPT, TRUE).build();
@@ -78,6 +86,19 @@ public final class ExtraFields {
         if (!outcome.stackTrace().isEmpty()) {
             fields.addField(STACK_TRACE, text(outcome.stackTrace()));
         }
+        Outcome.FailedTask task = outcome.task();
+        if (task != null) {
+            fields.addField(TASK_TYPE, text(task.data().type()));
+            fields.addField(
+                    TASK_VALUE,
+                    Field.newBuilder()
+                            .addLengthDelimited(
+                                    UnsafeByteOperations.unsafeWrap(task.data().value()))
+                            .build());
+            if (task.isFollowed()) {
+                fields.addField(TASK_FOLLOWED, TRUE);
+            }
+        }
         Outcome.RetryDecision retry = outcome.retry();
         if (retry != null) {
             Duration delay = retry.delay();
@@ -105,14 +126,24 @@ public final class ExtraFields {
                     Outcome.Kind.FAILED,
                     reasonOf(result),
                     new Outcome.RetryDecision(delay.get(0) < 0 ? null : Duration.ofMillis(delay.get(0))),
-                    textOf(result, STACK_TRACE));
+                    textOf(result, STACK_TRACE),
+                    taskOf(result));
         }
         if (result.getUnknownFields().hasField(DECLINED)) {
             return Outcome.declined(reasonOf(result));
         }
         return result.getUnknownFields().hasField(UNDELIVERED)
                 ? Outcome.undelivered(reasonOf(result))
-                : new Outcome(Outcome.Kind.FAILED, reasonOf(result), null, textOf(result, STACK_TRACE));
+                : new Outcome(Outcome.Kind.FAILED, reasonOf(result), null, textOf(result, STACK_TRACE), taskOf(result));
+    }
+
+    private static Outcome.@Nullable FailedTask taskOf(WatchJobsRequestResult result) {
+        List<ByteString> value = result.getUnknownFields().getField(TASK_VALUE).getLengthDelimitedList();
+        return value.isEmpty()
+                ? null
+                : new Outcome.FailedTask(
+                        new JobData(textOf(result, TASK_TYPE), value.get(0).toByteArray()),
+                        result.getUnknownFields().hasField(TASK_FOLLOWED));
     }
 
     /** Tells the scheduler which streams belong to one instance, so that it offers a job to that instance only once. */

@@ -64,6 +64,26 @@ public abstract class FailedTriggerRules extends JobStoreRules {
     }
 
     @Test
+    void aReplacedTriggerIsKeptOnceWithTheGivenDataAndItsReplacementStays() {
+        Trigger replaced = create("shop", "a", 1, true);
+        Trigger replacement = TestJobs.trigger("a", TestJobs.ofApp("shop"), NOW.plusSeconds(1));
+        get(store.create(replacement, true, null, true));
+        Any data = Any.newBuilder().setValue(ByteString.copyFromUtf8("[7]")).build();
+        Instant failed = NOW.plusSeconds(5);
+
+        assertThat(get(store.fail(replaced, null, failed, "no"))).isFalse();
+        get(store.keep(replaced, data, failed, "no").repeat(1).then().thenReturn(true));
+
+        assertThat(failed(SHOP)).singleElement().satisfies(kept -> {
+            assertThat(List.of(kept.key().name(), kept.failed(), kept.attempts(), kept.reason()))
+                    .isEqualTo(List.of("a", failed, 1, "no"));
+            assertThat(kept.data().value()).isEqualTo(data.getValue().toByteArray());
+        });
+        assertThat(get(store.fail(replacement, null, failed, "no"))).isTrue();
+        assertThat(failed(SHOP)).hasSize(2);
+    }
+
+    @Test
     void theOldestGiveWayByNumberBytesAndAgeButNotToOtherApplications() {
         fail("shop2", "other", 3);
         List.of("a", "b", "c", "d").forEach(name -> fail("shop", name, 10_000));
@@ -182,7 +202,7 @@ public abstract class FailedTriggerRules extends JobStoreRules {
         Trigger replaced = create("shop", "order", 1, true);
         create("shop", "order", 2, true);
 
-        assertThat(after(store.fail(replaced, null, NOW, "no"))).isEmpty();
+        assertThat(after(store.fail(replaced, null, NOW, "no").then())).isEmpty();
         assertThat(get(store.get(replaced.key())).getJob().getData().getValue()).hasSize(2);
     }
 }

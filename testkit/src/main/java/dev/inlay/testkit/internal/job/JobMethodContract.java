@@ -392,7 +392,7 @@ public abstract class JobMethodContract extends TaskKeyContract {
                         ControlCall.REPORT,
                         new RunReport(
                                 "gone",
-                                new RunReport.Active(Map.of("t", run), Map.of()),
+                                new RunReport.Active(Map.of("t", run), Map.of(), Map.of()),
                                 List.of(),
                                 Map.of(),
                                 HistoryLimits.DEFAULT,

@@ -2,6 +2,7 @@ package dev.inlay.testkit.internal.job;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatCode;
+import static org.assertj.core.api.Assertions.tuple;
 
 import dev.inlay.codec.JsonCodec;
 import dev.inlay.internal.delivery.Backoff;
@@ -11,9 +12,13 @@ import dev.inlay.job.JobContext;
 import dev.inlay.job.JobMethodStatus;
 import dev.inlay.job.OnDuplicate;
 import dev.inlay.job.TaskCall;
+import dev.inlay.job.TaskInfo;
 import dev.inlay.job.TaskOptions;
+import dev.inlay.job.TaskQuery;
 import dev.inlay.job.TaskReceipt;
 import dev.inlay.job.TaskReceipt.Outcome;
+import dev.inlay.job.TaskState;
+import dev.inlay.job.internal.control.CancelRequest;
 import dev.inlay.job.internal.control.ControlCall;
 import dev.inlay.job.internal.control.KeyBacklogs;
 import dev.inlay.job.internal.delivery.TriggerClaim;
@@ -42,6 +47,7 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Function;
 import java.util.function.UnaryOperator;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -206,6 +212,125 @@ public abstract class TaskKeyContract extends TaskSearchContract {
         assertThat(calls).containsExactly("first", "other", "again");
     }
 
+    /** The first run waits for the gate, and then fails. Returns the name of its task. */
+    private String startFailingRun(int attempts) {
+        startShop(
+                policy(attempts, 0),
+                text -> calls.size() == 1
+                        ? gate.asMono().then(Mono.error(new IllegalStateException("no paper")))
+                        : Mono.empty());
+        tasks.pause("gaveUp");
+        String name =
+                submit("first", NOW.withKey("a").withLabel("Payout 97001")).name();
+        until(() -> calls.size() == 1);
+        return name;
+    }
+
+    private List<TaskInfo> search(String text) {
+        return tasks.search(TaskQuery.matching(text)).tasks();
+    }
+
+    @Test
+    void aLastAttemptIsKeptAlthoughADuplicateHasItsRow() {
+        assertKeptDespite(1, "first", OnDuplicate.RUN_AGAIN);
+    }
+
+    @Test
+    void anAttemptIsKeptIfADuplicateWithOtherArgumentsTakesItsRetries() {
+        assertKeptDespite(5, "second", OnDuplicate.REPLACE);
+    }
+
+    private void assertKeptDespite(int attempts, String follower, OnDuplicate choice) {
+        String name = startFailingRun(attempts);
+        submit(follower, NOW.withKey("a").onDuplicate(choice));
+        assertThat(search("97001")).extracting(TaskInfo::state).containsExactly(TaskState.RUNNING);
+        assertThat(tasks.count(TaskQuery.inState(TaskState.RUNNING)).total()).isEqualTo(1);
+
+        gate.tryEmitEmpty();
+        awaitNoTask(name);
+        until(() -> search("97001").size() == 2);
+
+        List<TaskInfo> found = search("97001");
+        assertThat(found)
+                .extracting(TaskInfo::state, TaskInfo::method, TaskInfo::key, TaskInfo::arguments)
+                .containsExactly(
+                        tuple(TaskState.FAILED, "sync", "a", "[\"first\"]"),
+                        tuple(TaskState.DUE, "gaveUp", "a", "[\"first\",\"1 no paper\"]"));
+        assertThat(Objects.requireNonNull(found.get(0).failure()).stackTrace()).contains("TaskKeyContract.java");
+        assertThat(scheduler.failedTriggers().retry(null).block(LIMIT)).isEqualTo(1);
+        until(() -> calls.size() == 3);
+        assertThat(calls).containsExactly("first", follower, "first");
+    }
+
+    @Test
+    void aDuplicateWithTheSameArgumentsIsTheRetryOfAFailedAttempt() {
+        String name = startFailingRun(5);
+        submit("first", NOW.withKey("a").onDuplicate(OnDuplicate.RUN_AGAIN));
+
+        assertNoFailureAfterSecondRun(name);
+    }
+
+    @Test
+    void aDeletedTaskIsNotKeptThoughItsKeyIsUsedAgain() {
+        String name = startFailingRun(5);
+        tasks.delete(name);
+        submit("second", NOW.withKey("a"));
+
+        assertNoFailureAfterSecondRun(name);
+    }
+
+    @Test
+    void aTaskThatFailsBeforeItLearnsOfItsCancellationIsNotKept() {
+        String name = startFailingRun(5);
+        // As another instance does it.
+        registry.control(ControlCall.CANCEL, new CancelRequest(name, "sync", registry.history()))
+                .block(LIMIT);
+        submit("second", NOW.withKey("a").onDuplicate(OnDuplicate.REPLACE));
+
+        assertNoFailureAfterSecondRun(name);
+    }
+
+    private void assertNoFailureAfterSecondRun(String name) {
+        gate.tryEmitEmpty();
+        awaitNoTask(name);
+
+        assertThat(calls).hasSize(2);
+        assertThat(failed()).isEmpty();
+        assertThat(search("gaveUp")).isEmpty();
+    }
+
+    @Test
+    void aDuplicateBetweenTheFailureAndItsRecordDoesNotLoseIt() {
+        schedulerOfShop = real -> beforeFirstTaskOf("gaveUp", real, Mono.defer(() -> Objects.requireNonNull(shop)
+                .client(JobClient.class)
+                .submit(
+                        StringBuilder.class,
+                        call -> call.append("second"),
+                        NOW.withKey("a").onDuplicate(OnDuplicate.REPLACE))));
+        startFailingRun(1);
+
+        gate.tryEmitEmpty();
+        until(() -> failed().size() == 1 && calls.size() == 2);
+
+        assertThat(calls).containsExactly("first", "second");
+    }
+
+    @Test
+    void theLastOfManyItemsWithOneKeyReplacesTheOthers() {
+        startShop(policy(1, 0), text -> Mono.empty());
+
+        tasks.enqueueAll(
+                StringBuilder.class,
+                IntStream.range(0, 60).boxed().toList(),
+                (call, item) -> call.append(item),
+                item -> TOMORROW.withKey(item % 3 == 0 ? "" : "k" + item % 3)
+                        .onDuplicate(item % 3 == 0 ? OnDuplicate.DROP : OnDuplicate.REPLACE));
+
+        assertThat(search("sync"))
+                .extracting(TaskInfo::arguments)
+                .containsExactlyInAnyOrder("[\"0\"]", "[\"58\"]", "[\"59\"]");
+    }
+
     @Test
     void theCallAfterTheLastAttemptOutlastsARestartAndHasItsOwnAttempts() {
         startShop(policy(2, 0), text -> Mono.error(new IllegalStateException("no paper")));
@@ -225,7 +350,10 @@ public abstract class TaskKeyContract extends TaskSearchContract {
 
     @Test
     void theCallAfterTheLastAttemptOutlastsAWriteThatFails() {
-        schedulerOfShop = real -> refusingOnce(real, "gaveUp");
+        schedulerOfShop = real -> beforeFirstTaskOf(
+                "gaveUp",
+                real,
+                Mono.error(new JobSchedulerException(JobSchedulerException.Reason.FAILED, "the disk is full", null)));
         startShop(policy(1, 0), text -> Mono.error(new IllegalStateException("no paper")));
         tasks.pause("gaveUp");
 
@@ -236,18 +364,17 @@ public abstract class TaskKeyContract extends TaskSearchContract {
         assertThat(tasks.methods()).extracting(JobMethodStatus::backlog).containsExactly(1L, 0L);
     }
 
-    /** As a store whose disk is full for a moment. */
-    private static JobScheduler refusingOnce(JobScheduler real, String method) {
-        AtomicBoolean hasRefused = new AtomicBoolean();
+    /** A scheduler that lets something happen once, before it stores a task of a method. */
+    private static JobScheduler beforeFirstTaskOf(String method, JobScheduler real, Mono<?> event) {
+        AtomicBoolean hasHappened = new AtomicBoolean();
         return (JobScheduler) Proxy.newProxyInstance(
                 JobScheduler.class.getClassLoader(),
                 new Class<?>[] {JobScheduler.class},
                 (proxy, call, arguments) -> call.getName().equals("schedule")
                                 && method.equals(TaskNames.methodOf(
                                         ((Job) arguments[0]).key().name()))
-                                && !hasRefused.getAndSet(true)
-                        ? Mono.error(new JobSchedulerException(
-                                JobSchedulerException.Reason.FAILED, "the disk is full", null))
+                                && !hasHappened.getAndSet(true)
+                        ? event.then((Mono<?>) call.invoke(real, arguments))
                         : call.invoke(real, arguments));
     }
 

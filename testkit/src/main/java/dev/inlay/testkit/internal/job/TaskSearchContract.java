@@ -15,6 +15,7 @@ import dev.inlay.codec.JsonCodec;
 import dev.inlay.internal.delivery.Backoff;
 import dev.inlay.job.BlockingJobClient;
 import dev.inlay.job.JobClient;
+import dev.inlay.job.JobMethodStatus;
 import dev.inlay.job.JobOptions;
 import dev.inlay.job.TaskCall;
 import dev.inlay.job.TaskCount;
@@ -28,6 +29,7 @@ import dev.inlay.job.internal.run.JobPolicy;
 import dev.inlay.job.internal.run.JobRegistry;
 import dev.inlay.job.internal.run.TaskRecorder;
 import dev.inlay.job.internal.store.RetentionRules;
+import dev.inlay.job.internal.trigger.TaskNames;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -185,6 +187,34 @@ public abstract class TaskSearchContract extends SchedulerContract {
         assertThatThrownBy(() -> client.search(TaskQuery.all().withPageToken("no token")))
                 .hasMessageContaining("the page token is invalid");
         ended.tryEmitEmpty();
+    }
+
+    @Test
+    void aTaskIsFoundByEachSearchOfItsInstanceWhileItRunsAndSucceeds() {
+        create();
+        run();
+        for (int order = 100; order < 120; order++) {
+            enqueue("works", "", NOW.withLabel("Mail " + order));
+            List<TaskInfo> found;
+            do {
+                found = find("Mail " + order);
+                assertThat(found).isNotEmpty();
+            } while (found.get(found.size() - 1).state() != SUCCEEDED);
+        }
+    }
+
+    @Test
+    void aSearchForAMethodThatNeitherCodeNorStoredWorkHasFails() {
+        create();
+        run();
+        client.schedule(TaskNames.of("elsewhere", null), JobOptions.after(Duration.ofDays(1)));
+
+        for (String method : List.of("works", "elsewhere", JobMethodStatus.OTHER)) {
+            assertThat(all(TaskQuery.inState(FAILED).withMethod(method))).isEmpty();
+        }
+        TaskQuery misspelt = TaskQuery.all().withMethod("wroks");
+        assertThatThrownBy(() -> client.search(misspelt)).hasMessageContainingAll("'wroks'", "works", "elsewhere");
+        assertThatThrownBy(() -> client.count(misspelt)).hasMessageContaining("'wroks'");
     }
 
     @Test

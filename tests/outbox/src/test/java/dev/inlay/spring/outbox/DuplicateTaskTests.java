@@ -92,7 +92,7 @@ class DuplicateTaskTests extends TaskShops {
         Mails.afterSend = text -> {
             if (text.equals("first round")) {
                 shop.inJpa(status -> shop.send("second round", again));
-                await().atMost(LIMIT).until(() -> isStored(shop, "second round"));
+                await().atMost(LIMIT).until(() -> isStored(shop, "chain", "second round"));
             }
         };
 
@@ -101,8 +101,24 @@ class DuplicateTaskTests extends TaskShops {
         shop.assertRuns("first round", "second round");
     }
 
-    private static boolean isStored(Shop shop, String text) {
-        ScheduledJob task = shop.jobs().get(TaskNames.of("Mails.send", "chain"));
+    @ParameterizedTest
+    @MethodSource("shops")
+    void the_items_of_a_key_apply_in_their_order(Shop shop) {
+        List<String> items = List.of(
+                "REPLACE a", "REPLACE a2", "DROP a3", "DROP b", "DROP b2", "DROP c", "REPLACE c2", "RUN_AGAIN c3");
+
+        shop.inJpa(status -> shop.jobs().enqueueAll(Mails.class, items, Mails::send, item -> {
+            String[] parts = item.split(" ");
+            return LATER.withKey("order-" + parts[1].charAt(0)).onDuplicate(OnDuplicate.valueOf(parts[0]));
+        }));
+        await().atMost(LIMIT)
+                .until(() -> isStored(shop, "order-a", "REPLACE a2")
+                        && isStored(shop, "order-b", "DROP b")
+                        && isStored(shop, "order-c", "REPLACE c2"));
+    }
+
+    private static boolean isStored(Shop shop, String key, String text) {
+        ScheduledJob task = shop.jobs().get(TaskNames.of("Mails.send", key));
         return task != null && List.of(text).equals(task.data(List.class));
     }
 

@@ -1,9 +1,11 @@
 package dev.inlay.test.jobs;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 import static org.assertj.core.api.Assertions.assertThatIllegalStateException;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.tuple;
+import static org.mockito.ArgumentMatchers.anyInt;
 
 import dev.inlay.job.BlockingJobClient;
 import dev.inlay.job.OnDuplicate;
@@ -23,6 +25,7 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.RepeatedTest;
 import org.junit.jupiter.api.Test;
+import org.mockito.ArgumentMatchers;
 import org.springframework.beans.factory.annotation.Autowired;
 
 @OfficeTest
@@ -118,6 +121,20 @@ class EnqueuedTaskTests {
                 .hasMessageContainingAll("but found 2", "this test:\n  Mails.send(29)", "and 11 more");
         assertThatThrownBy(() -> tasks.assertNotEnqueued(Mails.class, mails -> mails.send(3)))
                 .hasMessageStartingWith("expected no task Mails.send(3), but found 1");
+    }
+
+    @Test
+    void aMatcherIsRefusedInsteadOfBeingComparedAsZero() {
+        jobs.enqueue(Mails.class, mails -> mails.send(1), TOMORROW);
+
+        assertThatIllegalArgumentException()
+                .isThrownBy(() -> tasks.assertNotEnqueued(Mails.class, mails -> mails.send(anyInt())))
+                .withMessageContainingAll("matcher of Mockito", "enqueued()");
+        assertThatIllegalArgumentException()
+                .isThrownBy(
+                        () -> tasks.assertEnqueued(Mails.class, mails -> mails.send(ArgumentMatchers.<Integer>any())))
+                .withMessageContaining("matcher of Mockito");
+        tasks.assertEnqueued(Mails.class, mails -> mails.send(1));
     }
 
     @Test

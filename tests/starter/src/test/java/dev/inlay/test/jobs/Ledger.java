@@ -16,6 +16,9 @@ import reactor.core.scheduler.Schedulers;
 /** Methods for tasks with keys, and one whose failure calls another one. */
 class Ledger {
 
+    /** The seconds after which a payment throws an error. */
+    static final int FATAL = 7;
+
     private final Calls calls;
     private final JobClient jobs;
     private final List<TaskFailure> failures = new CopyOnWriteArrayList<>();
@@ -52,11 +55,17 @@ class Ledger {
                         TaskOptions.after(Duration.ofMinutes(1)).withKey("payment")));
     }
 
-    @Durable(attempts = 3, noRetryFor = IOException.class, timeout = "1m", onFailure = "notPaid")
+    @Durable(
+            attempts = 3,
+            noRetryFor = {IOException.class, LinkageError.class},
+            timeout = "1m",
+            onFailure = "notPaid")
     void pay(List<Letter> invoices, int seconds) throws IOException, InterruptedException {
         calls.add("pay", Duration.ofSeconds(seconds));
         if (invoices.isEmpty()) {
             throw new IOException("no invoice");
+        } else if (seconds == FATAL) {
+            throw new NoClassDefFoundError("com/example/Bank");
         }
         throw new IllegalStateException("no money");
     }

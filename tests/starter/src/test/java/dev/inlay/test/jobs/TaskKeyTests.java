@@ -12,6 +12,8 @@ import dev.inlay.job.JobClient;
 import dev.inlay.job.OnDuplicate;
 import dev.inlay.job.TaskFailure;
 import dev.inlay.job.TaskOptions;
+import dev.inlay.job.TaskQuery;
+import dev.inlay.job.TaskState;
 import dev.inlay.job.internal.run.JobRegistry;
 import dev.inlay.job.internal.run.OwnKeys;
 import dev.inlay.job.internal.trigger.TaskNames;
@@ -144,6 +146,44 @@ class TaskKeyTests {
         time.advance(Duration.ofHours(1));
 
         assertThat(ledger.failures()).extracting(TaskFailure::type).containsExactly(TimeoutException.class.getName());
+        assertThat(ledger.failures().get(0).stackTrace()).contains("Ledger.pay");
+    }
+
+    @Test
+    void anErrorIsKnownByItsOwnType() {
+        jobs.enqueue(Ledger.class, it -> it.pay(INVOICES, Ledger.FATAL), NOW.withKey("fatal"));
+
+        time.advance(Duration.ofHours(1));
+
+        assertThat(ledger.failures()).singleElement().satisfies(failure -> {
+            assertThat(failure)
+                    .isEqualTo(new TaskFailure(
+                            failure.task(),
+                            1,
+                            NoClassDefFoundError.class.getName(),
+                            "com/example/Bank",
+                            failure.stackTrace()));
+            assertThat(failure.stackTrace()).startsWith(failure.type()).contains("Ledger.pay");
+        });
+        assertThat(jobs.search(TaskQuery.matching("fatal").withState(TaskState.FAILED))
+                        .tasks())
+                .extracting(task -> Objects.requireNonNull(task.failure()).reason())
+                .containsExactly("NoClassDefFoundError: com/example/Bank");
+    }
+
+    @Test
+    void aTaskThatFailsAfterItsDuplicateHasComeIsKeptAndCallsThatMethod() {
+        TaskOptions again = NOW.withKey("payout").onDuplicate(OnDuplicate.RUN_AGAIN);
+        jobs.enqueue(Ledger.class, it -> it.pay(INVOICES, 30), again);
+        time.advance(Duration.ofSeconds(10));
+        jobs.enqueue(Ledger.class, it -> it.pay(INVOICES, 1), again);
+
+        time.advance(Duration.ofHours(1));
+
+        assertThat(ledger.failures()).extracting(TaskFailure::attempts).containsExactly(1, 3);
+        assertThat(jobs.count(TaskQuery.matching("payout").withState(TaskState.FAILED))
+                        .total())
+                .isEqualTo(2);
     }
 
     @Test

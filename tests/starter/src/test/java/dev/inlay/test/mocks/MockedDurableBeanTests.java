@@ -14,11 +14,15 @@ import dev.inlay.test.InlayTest;
 import dev.inlay.test.TestTime;
 import java.time.Duration;
 import java.util.List;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
 import org.springframework.beans.factory.annotation.Autowired;
 import org.springframework.boot.SpringBootConfiguration;
 import org.springframework.boot.autoconfigure.AutoConfigurationPackage;
+import org.springframework.boot.test.system.CapturedOutput;
+import org.springframework.boot.test.system.OutputCaptureExtension;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Import;
 import org.springframework.scheduling.annotation.EnableScheduling;
@@ -27,6 +31,7 @@ import org.springframework.test.context.bean.override.mockito.MockitoBean;
 import org.springframework.test.context.bean.override.mockito.MockitoSpyBean;
 
 @Tag("slow")
+@ExtendWith(OutputCaptureExtension.class)
 @InlayTest(properties = "spring.main.web-application-type=none")
 class MockedDurableBeanTests {
 
@@ -144,6 +149,14 @@ class MockedDurableBeanTests {
     @Autowired
     TestTime time;
 
+    private static String startLog = "";
+
+    /** The output of the start belongs to whichever test comes first. */
+    @BeforeEach
+    void keepLog(CapturedOutput output) {
+        startLog += output.getAll();
+    }
+
     @Test
     @SuppressWarnings("unchecked") // A class literal is raw.
     void aTaskRunsOnTheMockOrTheSpy() {
@@ -190,6 +203,11 @@ class MockedDurableBeanTests {
         time.advance(Duration.ofMinutes(5));
 
         verify(mails, times(2)).send(1);
+    }
+
+    @Test
+    void theStartWarnsOfAMethodForFailuresThatTheMockLacks() {
+        assertThat(startLog).contains("'SmtpMails.send' has onFailure = \"giveUp\", which is not called");
     }
 
     @Test

@@ -17,7 +17,9 @@ import org.springframework.context.annotation.Import;
 
 /** Tasks in tests without the reset. */
 @Tag("slow")
-@SpringBootTest(classes = PlainTaskTests.Application.class, properties = "spring.main.web-application-type=none")
+@SpringBootTest(
+        classes = PlainTaskTests.Application.class,
+        properties = {"spring.main.web-application-type=none", "spring.application.name=reminders"})
 class PlainTaskTests {
 
     @EnableAutoConfiguration

@@ -146,7 +146,8 @@ class TaskKeyTests {
         time.advance(Duration.ofHours(1));
 
         assertThat(ledger.failures()).extracting(TaskFailure::type).containsExactly(TimeoutException.class.getName());
-        assertThat(ledger.failures().get(0).stackTrace()).contains("Ledger.pay");
+        // The method is asleep. Its own frames are in a package of Inlay, so they count as those of a framework.
+        assertThat(ledger.failures().get(0).stackTrace()).contains("Mono.block");
     }
 
     @Test

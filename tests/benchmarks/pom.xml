@@ -197,6 +197,30 @@
         </dependency>
         <dependency>
           <groupId>dev.inlay</groupId>
+          <artifactId>inlay-startup-jdbc</artifactId>
+          <version>${project.version}</version>
+          <type>pom</type>
+          <exclusions>
+            <exclusion>
+              <groupId>*</groupId>
+              <artifactId>*</artifactId>
+            </exclusion>
+          </exclusions>
+        </dependency>
+        <dependency>
+          <groupId>dev.inlay</groupId>
+          <artifactId>inlay-startup-jobs</artifactId>
+          <version>${project.version}</version>
+          <type>pom</type>
+          <exclusions>
+            <exclusion>
+              <groupId>*</groupId>
+              <artifactId>*</artifactId>
+            </exclusion>
+          </exclusions>
+        </dependency>
+        <dependency>
+          <groupId>dev.inlay</groupId>
           <artifactId>inlay-startup-plain-boot4</artifactId>
           <version>${project.version}</version>
           <type>pom</type>

@@ -21,6 +21,7 @@
     <module>plain</module>
     <module>slim</module>
     <module>complete</module>
+    <module>jobs</module>
   </modules>
 
   <build>
@@ -32,7 +33,7 @@
         <artifactId>maven-dependency-plugin</artifactId>
         <executions>
           <execution>
-            <!-- For StartupClassesTests. -->
+            <!-- For StartupClassesTests and JobsOnlyStartTests. -->
             <id>class-path</id>
             <phase>process-classes</phase>
             <goals>
@@ -54,6 +55,7 @@
       <!-- Only the benchmark needs the other applications, and executable jars. -->
       <id>bench</id>
       <modules>
+        <module>jdbc</module>
         <module>plain-boot4</module>
         <module>slim-boot4</module>
       </modules>

@@ -24,6 +24,9 @@ spring:
 
 inlay:
   defaults: 3
+  start:
+    # client-service calls this application.
+    port: always
   state:
     # Each order that is stored is also published, in the same transaction.
     metadata:

@@ -55,6 +55,7 @@ final class ClusterTopology implements Topology {
                         builder.options.gracePeriod(),
                         Mono.empty(),
                         builder.time.uncontrolled().scheduler());
+        cluster.logStepsAt(builder.stepLevel);
         if (builder.meters != null) {
             ClusterMeters.register(cluster::status, builder.meters);
         }
@@ -106,6 +107,22 @@ final class ClusterTopology implements Topology {
     @Override
     public AccessControl accessControl(AccessControl configured) {
         return configured.requiringIdentity();
+    }
+
+    @Override
+    public boolean deferNetwork() {
+        cluster.deferKeys();
+        return true;
+    }
+
+    @Override
+    public Mono<Void> loadKeys() {
+        return cluster.loadKeys();
+    }
+
+    @Override
+    public Mono<Void> openPortWhenNeeded(Mono<Void> opening, boolean isInvocable) {
+        return cluster.openPortWhenNeeded(opening, isInvocable);
     }
 
     @Override

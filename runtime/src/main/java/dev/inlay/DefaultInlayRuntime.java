@@ -8,6 +8,7 @@ import dev.inlay.app.AppHealth;
 import dev.inlay.block.ActorServices;
 import dev.inlay.block.BlockContext;
 import dev.inlay.block.BlockInstances;
+import dev.inlay.cluster.ClusterSettings;
 import dev.inlay.cluster.ClusterStatus;
 import dev.inlay.codec.GuardedCodec;
 import dev.inlay.component.AppIdentity;
@@ -21,14 +22,15 @@ import dev.inlay.component.UsableManifests;
 import dev.inlay.component.reload.HotReload;
 import dev.inlay.configuration.ConfigurationBlock;
 import dev.inlay.health.Readiness;
+import dev.inlay.internal.concurrent.Lazy;
 import dev.inlay.internal.contract.Contracts;
 import dev.inlay.metadata.DefaultMetadata;
 import dev.inlay.metadata.MetadataClient;
 import dev.inlay.middleware.Pipelines;
-import dev.inlay.peer.GrpcProxy;
 import dev.inlay.peer.IncomingActorCalls;
 import dev.inlay.peer.NameResolution;
 import dev.inlay.peer.NameResolver;
+import dev.inlay.peer.OutgoingActorCalls;
 import dev.inlay.peer.PeerAddress;
 import dev.inlay.peer.PeerCredentials;
 import dev.inlay.peer.PeerServer;
@@ -50,7 +52,9 @@ import java.util.List;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Function;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.event.Level;
 import reactor.core.publisher.Mono;
 import reactor.core.scheduler.Schedulers;
 import reactor.netty.resources.LoopResources;
@@ -86,7 +90,11 @@ final class DefaultInlayRuntime implements InlayRuntime {
     private final Readiness readiness;
     private final Readiness.Part runtimeReady;
     private final @Nullable HotReload hotReload;
-    private final GrpcProxy proxy;
+    private final GrpcProxyFactory proxies;
+    private final Level stepLevel;
+
+    /** Null if Netty, gRPC and the keys start with the runtime, and the port opens with {@link #serve}. */
+    private final @Nullable LazyNetwork lazyNetwork;
 
     /** Cached, so that a delivery that does not end is awaited only once. */
     private final Mono<Void> inboundDrained =
@@ -98,6 +106,7 @@ final class DefaultInlayRuntime implements InlayRuntime {
     private volatile @Nullable AppChannel channel;
     private volatile boolean started;
     private volatile boolean isServeRequested;
+    private volatile boolean hasServed;
 
     static DefaultInlayRuntime of(InlayRuntimes.Builder builder) {
         return new DefaultInlayRuntime(builder, new StartManifests(builder, builder.initialManifests()));
@@ -110,6 +119,8 @@ final class DefaultInlayRuntime implements InlayRuntime {
         this.loops = builder.loops == null ? LoopResources.create("inlay") : builder.loops;
         this.registry = new ComponentRegistry(plan.components());
         registry.setInvalid(manifests.ignored());
+        this.stepLevel = builder.stepLevel;
+        registry.logReadinessAt(stepLevel);
         ComponentHandle<NameResolver> nameResolver =
                 plan.nameResolver() == null ? null : registry.find(NameResolver.class, plan.nameResolver());
         this.telemetry = builder.effectiveTelemetry();
@@ -124,6 +135,15 @@ final class DefaultInlayRuntime implements InlayRuntime {
                 loops, keys, options.maxBodySize(), builder.codec, telemetry.clientCallListener(), builder.time);
         this.transport = transports.apply(credentials);
         this.actorTransport = topology.actorTransport(transport, transports);
+        boolean awaitsDemand =
+                builder.opensPortWhenNeeded && plan.manifests().configuration().nameResolution() == null;
+        boolean callsThroughDatabase =
+                builder.cluster != null && builder.cluster.calls() == ClusterSettings.Calls.DATABASE;
+        boolean isLazy = (awaitsDemand || callsThroughDatabase) && topology.deferNetwork();
+        this.lazyNetwork = isLazy ? new LazyNetwork(topology, transport, Mono.defer(this::openPort), time) : null;
+        if (builder.defersDefaultComponents) {
+            plan.optionalComponents(!isLazy).forEach(registry::defer);
+        }
         NameResolution resolution = new NameResolution(
                 topology.nameResolver(nameResolver), builder.time, count -> ThreadLocalRandom.current()
                         .nextInt(count));
@@ -155,17 +175,19 @@ final class DefaultInlayRuntime implements InlayRuntime {
                 hotReload(builder, manifests.usable(), new RuntimeReload(builder, policies, blocks, this::replacePlan));
         this.metadata = new DefaultMetadata(
                 options.app(), version(), registry, this::resources, builder.appConnection, this::subscriptionErrors);
-        this.proxy = new GrpcProxy(options.app(), () -> channel, transport, resolution, policies, builder.time);
+        this.proxies = new GrpcProxyFactory(options.app(), () -> channel, transport, resolution, policies, time);
     }
 
     private ActorServices actorServices(InlayRuntimes.Builder builder) {
         ActorStore store = new ActorStore(registry, builder.defaultActorStore);
+        Supplier<OutgoingActorCalls> remote =
+                new Lazy<>(() -> new RemoteActors(options.app(), actorTransport, builder.codec, options.maxBodySize()));
         return new ActorServices(
                 topology.placement(),
                 builder.placementTimeout,
                 builder.defaultActorStore,
                 topology.actorCalls(
-                        new RemoteActors(options.app(), actorTransport, builder.codec, options.maxBodySize()),
+                        lazyNetwork == null ? remote.get() : new DeferredActorCalls(transport.whenStarted(), remote),
                         () -> blocks.client(IncomingActorCalls.class),
                         new ActorCallEncoding(store::sealCall, store::openCall, builder.codec, options.maxBodySize())),
                 () -> {
@@ -226,7 +248,10 @@ final class DefaultInlayRuntime implements InlayRuntime {
     public Mono<Void> start() {
         return (topology.expectsPort() ? Mono.fromRunnable(port::reserve) : Mono.empty())
                 .then(Mono.fromRunnable(DetachedThreads::prestartParallel))
-                .then(Mono.when(Mono.fromRunnable(this::startScheduler), registry.start(), transport.prepare()))
+                .then(Mono.when(
+                        Mono.fromRunnable(this::startScheduler),
+                        registry.start(),
+                        lazyNetwork == null ? transport.prepare() : Mono.empty()))
                 .then(topology.join())
                 .doOnError(failure -> port.release())
                 .doOnSuccess(done -> {
@@ -256,11 +281,19 @@ final class DefaultInlayRuntime implements InlayRuntime {
             if (topology.isClient()) {
                 return topology.join();
             }
+            if (lazyNetwork != null && topology.expectsPort()) {
+                return lazyNetwork.serve(application != null).doOnSuccess(done -> hasServed = true);
+            }
             isServeRequested = true;
-            return port.open(this::server, () -> {
-                readinessChanged();
-                blocks.portOpened();
-            });
+            return openPort();
+        });
+    }
+
+    /** A port that opens later is no step of the start. */
+    private Mono<Void> openPort() {
+        return port.open(this::server, transport.whenStarted(), hasServed ? Level.INFO : stepLevel, () -> {
+            readinessChanged();
+            blocks.portOpened();
         });
     }
 
@@ -276,7 +309,7 @@ final class DefaultInlayRuntime implements InlayRuntime {
                 blocks.client(IncomingActorCalls.class),
                 telemetry,
                 time,
-                proxy);
+                proxies.create());
     }
 
     @Override
@@ -292,7 +325,8 @@ final class DefaultInlayRuntime implements InlayRuntime {
     @Override
     public Mono<Void> drain() {
         // Calls from other applications end at the same time as deliveries to this one, so both have the full period.
-        return Mono.when(inboundDrained, Mono.defer(() -> port.close(this::readinessChanged)));
+        Mono<Void> notOpening = lazyNetwork == null ? Mono.empty() : lazyNetwork.stopOpeningPort();
+        return Mono.when(inboundDrained, notOpening.then(Mono.defer(() -> port.close(this::readinessChanged))));
     }
 
     @Override
@@ -329,6 +363,7 @@ final class DefaultInlayRuntime implements InlayRuntime {
                 .then(topology.leave())
                 .then(registry.close())
                 .then(Mono.defer(blocks::close))
+                .then(lazyNetwork == null ? Mono.empty() : lazyNetwork.stopStarting())
                 .then(Mono.<Void>fromRunnable(this::closeTransports).subscribeOn(Schedulers.boundedElastic()))
                 .then(Mono.defer(
                         () -> ownsLoops ? loops.disposeLater(Duration.ZERO, EVENT_LOOPS_TIMEOUT) : Mono.empty()))
@@ -372,7 +407,8 @@ final class DefaultInlayRuntime implements InlayRuntime {
 
     @Override
     public ApiBackend api(Shutdown shutdown) {
-        return new ApiBackend(options.app(), registry, blocks, proxy, metadata, readiness, telemetry, shutdown);
+        return new ApiBackend(
+                options.app(), registry, blocks, proxies.create(), metadata, readiness, telemetry, shutdown);
     }
 
     @Override

@@ -36,6 +36,7 @@ import java.util.Set;
 import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.event.Level;
 import reactor.netty.resources.LoopResources;
 
 /** Creates runtimes. */
@@ -100,6 +101,9 @@ public final class InlayRuntimes {
         private boolean leavesCluster;
 
         boolean probesForSecondInstance = true;
+        boolean opensPortWhenNeeded;
+        boolean defersDefaultComponents;
+        Level stepLevel = Level.INFO;
         Duration placementTimeout = Duration.ofSeconds(30);
 
         @Nullable String defaultActorStore;
@@ -317,6 +321,40 @@ public final class InlayRuntimes {
         @InternalApi
         public Builder withoutSecondInstanceProbe() {
             probesForSecondInstance = false;
+            return this;
+        }
+
+        /**
+         * Keeps the port for other instances closed until it is needed, and starts Netty, gRPC and the keys of a cluster only for the port
+         * or for the first call of another instance. A member of a cluster needs the port when it has actors or workflows, or when another
+         * application is a member. An instance without a cluster never does. Has no effect with a control plane, or if a Configuration
+         * names a name resolver.
+         *
+         * @return this builder
+         */
+        public Builder openPortWhenNeeded() {
+            opensPortWhenNeeded = true;
+            return this;
+        }
+
+        /**
+         * Initializes the {@linkplain #defaultComponent default} broker and lock store on their first use, and the name resolver as well
+         * if {@linkplain #openPortWhenNeeded the port may stay closed}. Their faults then fail that use instead of the start.
+         *
+         * @return this builder
+         */
+        public Builder deferDefaultComponents() {
+            defersDefaultComponents = true;
+            return this;
+        }
+
+        /**
+         * Logs the steps of a successful start, such as each component that has become ready, at the level DEBUG instead of INFO.
+         *
+         * @return this builder
+         */
+        public Builder startQuietly() {
+            stepLevel = Level.DEBUG;
             return this;
         }
 

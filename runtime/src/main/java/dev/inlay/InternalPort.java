@@ -13,6 +13,7 @@ import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import org.slf4j.event.Level;
 import reactor.core.publisher.Mono;
 
 /** The port for calls of other instances, and its entry in name resolution. Thread-safe. */
@@ -100,9 +101,11 @@ final class InternalPort {
     /**
      * Listens, and registers the address. A member of a cluster does so only when it has its keys.
      *
+     * @param network completes when a server can start; an instance that serves without a port does not subscribe to it
+     * @param level of the line that reports the address
      * @param opened is called between the two
      */
-    Mono<Void> open(Function<InetSocketAddress, PeerServer> servers, Runnable opened) {
+    Mono<Void> open(Function<InetSocketAddress, PeerServer> servers, Mono<Void> network, Level level, Runnable opened) {
         return topology.join().then(Mono.defer(() -> {
             PeerAddress withoutPort = topology.addressWithoutPort();
             if (withoutPort != null) {
@@ -110,16 +113,19 @@ final class InternalPort {
                 opened.run();
                 return topology.register(withoutPort);
             }
-            PeerServer server = servers.apply(listenAddress());
-            release();
-            return server.start().flatMap(port -> {
-                PeerAddress address = new PeerAddress(host.address(), port);
-                serving.set(new Serving(server, address));
-                LOG.info("Internal gRPC server is running on {}", address);
-                opened.run();
-                return register(address);
-            });
+            return network.then(Mono.defer(() -> listen(servers.apply(listenAddress()), level, opened)));
         }));
+    }
+
+    private Mono<Void> listen(PeerServer server, Level level, Runnable opened) {
+        release();
+        return server.start().flatMap(port -> {
+            PeerAddress address = new PeerAddress(host.address(), port);
+            serving.set(new Serving(server, address));
+            LOG.atLevel(level).log("Internal gRPC server is running on {}", address);
+            opened.run();
+            return register(address);
+        });
     }
 
     private Mono<Void> register(PeerAddress address) {

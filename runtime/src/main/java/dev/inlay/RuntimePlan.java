@@ -25,6 +25,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Set;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -84,6 +85,16 @@ record RuntimePlan(
                 access,
                 blocks,
                 reloads);
+    }
+
+    /** The names of the components that only some applications use. Jobs, actors and contracts need the state store in any case. */
+    Stream<String> optionalComponents(boolean registersAtStart) {
+        return Stream.concat(
+                defaults.stream()
+                        .filter(component -> component.type().startsWith("pubsub.")
+                                || component.type().startsWith("lock."))
+                        .map(ComponentManifest::name),
+                Stream.ofNullable(registersAtStart ? null : nameResolver));
     }
 
     /** The result, or null if it is invalid; then its faults are reported together with all others. */

@@ -36,6 +36,11 @@ record StandaloneTopology(Placement placement, JobScheduler scheduler, PeerCrede
     }
 
     @Override
+    public boolean deferNetwork() {
+        return true;
+    }
+
+    @Override
     public @Nullable String secondInstanceWarning() {
         return sole.secondInstanceWarning();
     }

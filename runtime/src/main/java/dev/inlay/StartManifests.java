@@ -91,7 +91,8 @@ final class StartManifests {
                     .toList();
             String similar = SimilarNames.find(component.name(), others);
             if (similar == null) {
-                LOG.info("The default component {} is used ({})", component.displayName(), component.source());
+                LOG.atLevel(builder.stepLevel)
+                        .log("The default component {} is used ({})", component.displayName(), component.source());
             } else {
                 LOG.warn(
                         "The default component {} is used ({}), because the component '{}' has another name",

@@ -74,7 +74,31 @@ sealed interface Topology permits StandaloneTopology, FormerMemberTopology, Clus
         return configured;
     }
 
-    /** Completes when the {@link #credentials} can be used. Can be called again. */
+    /**
+     * Leaves the {@link #credentials} to {@link #loadKeys}, and the port to {@link #openPortWhenNeeded}. Must precede {@link #join}.
+     *
+     * @return false, without an effect, if every instance of this topology needs the network
+     */
+    default boolean deferNetwork() {
+        return false;
+    }
+
+    /** After {@link #deferNetwork}, completes when the {@link #credentials} can be used. May be repeated only after a failure. */
+    default Mono<Void> loadKeys() {
+        return Mono.empty();
+    }
+
+    /**
+     * After {@link #deferNetwork}, subscribes to the opening of the port whenever other instances may need the port.
+     *
+     * @param isInvocable whether the instance accepts calls of other applications
+     * @return the outcome of the opening if they need the port now; otherwise empty
+     */
+    default Mono<Void> openPortWhenNeeded(Mono<Void> opening, boolean isInvocable) {
+        return Mono.empty();
+    }
+
+    /** Completes when the {@link #credentials} can be used, unless they are deferred. Can be called again. */
     default Mono<Void> join() {
         return Mono.empty();
     }

@@ -37,6 +37,10 @@ public final class JobMessages {
      * @return the message
      */
     public static <M extends Message.Builder> M write(Job job, M message) {
+        if (message instanceof dev.inlay.protocol.internal.scheduler.Job.Builder stored) {
+            writeStored(job, stored);
+            return message;
+        }
         set(message, "schedule", job.schedule());
         set(message, "due_time", job.dueTime());
         set(message, "ttl", job.ttl());
@@ -47,6 +51,39 @@ public final class JobMessages {
             writePolicy(FailurePolicyMessages.policy(policy), message);
         }
         return message;
+    }
+
+    /** Without reflection, because building the descriptors would add more than a hundred classes to each start with jobs. */
+    private static void writeStored(Job job, dev.inlay.protocol.internal.scheduler.Job.Builder message) {
+        if (job.schedule() != null) {
+            message.setSchedule(job.schedule());
+        }
+        if (job.dueTime() != null) {
+            message.setDueTime(job.dueTime());
+        }
+        if (job.ttl() != null) {
+            message.setTtl(job.ttl());
+        }
+        if (job.repeats() != null) {
+            message.setRepeats(job.repeats());
+        }
+        if (job.data().isPresent()) {
+            message.setData(data(job.data()));
+        }
+        if (job.failurePolicy() != null) {
+            message.setFailurePolicy(FailurePolicyMessages.policy(job.failurePolicy()));
+        }
+    }
+
+    private static Job readStored(JobKey key, dev.inlay.protocol.internal.scheduler.Job message) {
+        return new Job(
+                key,
+                message.hasSchedule() ? message.getSchedule() : null,
+                message.hasDueTime() ? message.getDueTime() : null,
+                message.hasTtl() ? message.getTtl() : null,
+                message.hasRepeats() ? message.getRepeats() : null,
+                message.hasData() ? data(message.getData()) : JobData.NONE,
+                message.hasFailurePolicy() ? FailurePolicyMessages.policy(message.getFailurePolicy()) : null);
     }
 
     /** In a released message class, the field has the class of {@code dapr-sdk-autogen}. */
@@ -73,6 +110,9 @@ public final class JobMessages {
 
     /** Reads a job from a message of the API or of the scheduler. */
     public static Job read(JobKey key, Message message) {
+        if (message instanceof dev.inlay.protocol.internal.scheduler.Job stored) {
+            return readStored(key, stored);
+        }
         Any data = field(message, "data", Any.class);
         Message policy = field(message, "failure_policy", Message.class);
         return new Job(

@@ -35,13 +35,25 @@ public record ClusterStatus(
      * @param address its internal port; null while that is not open
      * @param isServing whether it accepts calls of its app id
      * @param instance its name in the history of jobs; empty if it does not tell
+     * @param isSelf whether it is the instance that reports this status
      */
     public record Member(
             AppIdentity app,
             @Nullable PeerAddress address,
             boolean isServing,
             Set<String> actorTypes,
-            String instance) {
+            String instance,
+            boolean isSelf) {
+
+        /** Another member. */
+        public Member(
+                AppIdentity app,
+                @Nullable PeerAddress address,
+                boolean isServing,
+                Set<String> actorTypes,
+                String instance) {
+            this(app, address, isServing, actorTypes, instance, false);
+        }
 
         /** A member that does not tell its name. */
         public Member(AppIdentity app, @Nullable PeerAddress address, boolean isServing, Set<String> actorTypes) {

@@ -28,6 +28,11 @@ public interface ComponentHandle<C extends Component> {
 
     ComponentStatus status();
 
+    /** Starts a component that waits for its first use. Completes and fails as the start of the runtime would have. */
+    default Mono<Void> startIfDeferred() {
+        return Mono.empty();
+    }
+
     /** The same call. If it fails and the component runs without one of its secrets, the log names that secret. */
     default <T> Mono<T> explainingFailure(Mono<T> call) {
         return call;

@@ -18,6 +18,7 @@ import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import org.slf4j.event.Level;
 import reactor.core.Disposable;
 import reactor.core.publisher.Flux;
 import reactor.core.publisher.Mono;
@@ -87,6 +88,19 @@ public final class ComponentRegistry implements ComponentLookup {
     /** Creates a builder of a registry. */
     public static Builder builder(AppIdentity app, TimeSource time, JsonCodec json) {
         return new Builder(app, time, json);
+    }
+
+    /** Leaves the initialization of a component to its first use. Must precede {@link #start}. */
+    public void defer(String name) {
+        ManagedComponent component = snapshot.active().get(name);
+        if (component != null) {
+            component.defer();
+        }
+    }
+
+    /** Sets the level at which the present components report that they are ready. Must precede {@link #start}. */
+    public void logReadinessAt(Level level) {
+        snapshot.all().forEach(component -> component.logReadinessAt(level));
     }
 
     /**

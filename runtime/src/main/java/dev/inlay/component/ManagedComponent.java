@@ -20,6 +20,7 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import org.slf4j.event.Level;
 import reactor.core.Disposable;
 import reactor.core.Disposables;
 import reactor.core.publisher.Flux;
@@ -69,6 +70,10 @@ final class ManagedComponent implements ComponentHandle<Component> {
     private final UnresolvedSecretsLogger unresolved;
     private volatile ComponentContext context;
     private volatile long initStartedNanos;
+    private volatile Level readyLevel = Level.INFO;
+
+    /** Null if the component starts with the runtime. */
+    private volatile @Nullable FirstUse firstUse;
 
     /** @param ready the component, if it can be used */
     private record Phase(
@@ -130,18 +135,59 @@ final class ManagedComponent implements ComponentHandle<Component> {
             if (now.ready() != null) {
                 return Mono.just(now.ready());
             }
-            return now.state() == State.CLOSED ? Mono.error(closed()) : startOutcome.asMono();
+            if (now.state() == State.CLOSED) {
+                return Mono.error(closed());
+            }
+            FirstUse deferred = firstUse;
+            if (deferred != null) {
+                deferred.use();
+            }
+            return startOutcome.asMono();
         });
+    }
+
+    /** Leaves the initialization to the first {@link #whenReady}. Must precede {@link #start}. */
+    void defer() {
+        firstUse = new FirstUse(this::initialize);
+    }
+
+    @Override
+    public Mono<Void> startIfDeferred() {
+        FirstUse deferred = firstUse;
+        return deferred == null ? Mono.empty() : startCompleted().doFirst(deferred::use);
+    }
+
+    /** A deferred component counts as ready until it fails, so that its first use does not make the application unhealthy. */
+    private boolean isAssumedReady(Phase now) {
+        return firstUse != null && now.state() == State.INITIALIZING && now.problem() == null;
     }
 
     @Override
     public ComponentStatus status() {
         Phase now = phase();
-        return new ComponentStatus(definition.manifest().name(), definition.displayName(), now.state(), now.problem());
+        return new ComponentStatus(
+                definition.manifest().name(),
+                definition.displayName(),
+                isAssumedReady(now) ? State.READY : now.state(),
+                now.problem());
+    }
+
+    /** Sets the level of the line that reports a success within the init timeout. */
+    void logReadinessAt(Level level) {
+        readyLevel = level;
     }
 
     /** Starts the initialization in the background. Must be called once; has no effect after {@link #close()}. */
     void start() {
+        FirstUse deferred = firstUse;
+        if (deferred == null) {
+            initialize();
+        } else {
+            deferred.allow();
+        }
+    }
+
+    private void initialize() {
         if (phase().state() == State.CLOSED) {
             return;
         }
@@ -158,8 +204,13 @@ final class ManagedComponent implements ComponentHandle<Component> {
 
     /** Completes when the runtime's start no longer has to wait for this component; fails if the start must fail. */
     Mono<Void> startCompleted() {
-        Mono<Void> outcome = Mono.defer(() ->
-                ifReady() != null ? Mono.<Void>empty() : startOutcome.asMono().then());
+        Mono<Void> outcome = Mono.defer(() -> {
+            FirstUse deferred = firstUse;
+            boolean isUnused = deferred != null && !deferred.isUsed();
+            return isUnused || ifReady() != null
+                    ? Mono.<Void>empty()
+                    : startOutcome.asMono().then();
+        });
         return definition.manifest().ignoreErrors() ? outcome.onErrorComplete() : outcome;
     }
 
@@ -333,7 +384,7 @@ final class ManagedComponent implements ComponentHandle<Component> {
 
     private void onReady(Component component) {
         if (transitionTo(new Phase(State.READY, null, component))) {
-            LOG.info("Component loaded: {}", definition.displayName());
+            LOG.atLevel(readyLevel).log("Component loaded: {}", definition.displayName());
             listener.ready(definition.manifest().type());
             startOutcome.tryEmitValue(component);
             firstReady.tryEmitEmpty();
@@ -344,6 +395,7 @@ final class ManagedComponent implements ComponentHandle<Component> {
         if (!transitionTo(new Phase(State.FAILED, ErrorMessages.of(failure), null))) {
             return;
         }
+        readyLevel = Level.INFO;
         listener.failed(definition.manifest().type());
         if (definition.manifest().ignoreErrors()) {
             LOG.error("Ignoring error processing component: {}", ErrorMessages.of(failure));
@@ -426,6 +478,8 @@ final class ManagedComponent implements ComponentHandle<Component> {
             Phase now = phase();
             if (now.ready() != null) {
                 return ComponentCode.guard(Mono.defer(now.ready()::ping));
+            } else if (isAssumedReady(now)) {
+                return Mono.empty();
             }
             String problem = now.problem() == null ? now.state().toString() : now.problem();
             return Mono.error(failure(

@@ -7,6 +7,7 @@ import dev.inlay.component.Component;
 import dev.inlay.component.ComponentContext;
 import dev.inlay.component.ComponentHandle;
 import dev.inlay.component.ComponentLookup;
+import dev.inlay.component.ComponentStatus;
 import dev.inlay.error.CommonError;
 import dev.inlay.error.InlayException;
 import dev.inlay.peer.NameResolver;
@@ -109,6 +110,13 @@ public final class DefaultMetadata implements MetadataClient {
                 ComponentContext context = handle.context();
                 loaded.add(new RuntimeMetadata.LoadedComponent(
                         context.name(), context.type(), context.version(), Directions.capabilities(context, ready)));
+            } else if (ready == null
+                    && handle.status().state() == ComponentStatus.State.READY
+                    && !handle.context().type().startsWith("nameresolution.")) {
+                // It waits for its first use.
+                ComponentContext context = handle.context();
+                loaded.add(new RuntimeMetadata.LoadedComponent(
+                        context.name(), context.type(), context.version(), List.of()));
             }
         }
         return List.copyOf(loaded);

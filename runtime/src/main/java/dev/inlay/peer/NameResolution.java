@@ -24,6 +24,9 @@ public final class NameResolution {
     private static final int MAX_ATTEMPTS = 5;
     private static final Duration RETRY_DELAY = Duration.ofMillis(100);
 
+    /** An instance with a closed port is not registered, so a caller cannot tell it from one that does not run. */
+    private static final String PORT_HINT = " With inlay.defaults=3, it may need inlay.start.port=always.";
+
     private final NameResolver resolver;
     private final TimeSource time;
     private final IntUnaryOperator pick;
@@ -105,7 +108,7 @@ public final class NameResolution {
                         InvokeError.FAILED,
                         app.appId(),
                         "no instance of " + app.appId() + " found by " + describe(app) + ": is it running with app id '"
-                                + app.appId() + "'?" + registered(ids)))));
+                                + app.appId() + "'?" + PORT_HINT + registered(ids)))));
     }
 
     private static String registered(List<String> ids) {

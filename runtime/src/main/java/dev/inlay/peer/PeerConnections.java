@@ -6,6 +6,8 @@ import dev.inlay.component.AppIdentity;
 import dev.inlay.peer.internal.MemberCredentials;
 import dev.inlay.telemetry.GrpcCallListener;
 import dev.inlay.time.TimeSource;
+import io.grpc.Channel;
+import io.grpc.ConnectivityState;
 import io.grpc.LoadBalancerRegistry;
 import io.grpc.ManagedChannel;
 import io.grpc.NameResolverRegistry;
@@ -72,6 +74,16 @@ final class PeerConnections {
         }
         connection.lastUsed = time.nanoTime();
         return connection.lanes;
+    }
+
+    /** The first connection to an address, for calls of any service. */
+    Channel channel(PeerAddress address, AppIdentity callee) {
+        ManagedChannel channel = get(address, callee).first();
+        if (channel.getState(false) == ConnectivityState.TRANSIENT_FAILURE) {
+            // Callers delay their retries. gRPC's back-off would refuse a restarted host for up to two minutes.
+            channel.resetConnectBackoff();
+        }
+        return channel;
     }
 
     /** Removes a failed connection. Its current calls can finish. */

@@ -1,5 +1,7 @@
 package dev.inlay.peer;
 
+import dev.inlay.app.internal.Loops;
+import dev.inlay.time.internal.DetachedThreads;
 import io.netty.channel.EventLoopGroup;
 import io.netty.channel.ServerChannel;
 import io.netty.channel.socket.ServerSocketChannel;
@@ -20,6 +22,12 @@ record PeerEventLoops(LoopResources loops) {
 
     EventLoopGroup servers() {
         return loops.onServer(LoopResources.DEFAULT_NATIVE);
+    }
+
+    /** Starts the threads of {@link #servers}. */
+    void prestart() {
+        DetachedThreads.prestart(servers());
+        Loops.adopt(servers());
     }
 
     /** The loop of {@link #servers} that runs on this thread. */

@@ -2,6 +2,7 @@ package dev.inlay.peer;
 
 import dev.inlay.app.NoResponseException;
 import dev.inlay.error.ErrorCode;
+import dev.inlay.error.ErrorMessages;
 import dev.inlay.error.InlayException;
 import dev.inlay.error.InvokeError;
 import dev.inlay.resiliency.StatusCode;
@@ -56,6 +57,12 @@ public final class PeerException extends InlayException {
         int httpStatus =
                 status.getCode() == Status.Code.PERMISSION_DENIED ? FORBIDDEN : InvokeError.FAILED.httpStatus();
         return new PeerException(httpStatus, InvokeError.FAILED.grpcStatus(), message, status);
+    }
+
+    /** This instance could not get ready for calls, so nothing was sent. */
+    static Throwable notStarted(Throwable cause) {
+        String reason = "this instance cannot connect to others now: " + ErrorMessages.of(cause);
+        return of(Status.UNAVAILABLE.withDescription(reason).withCause(new NoResponseException(reason, false, cause)));
     }
 
     /** The other instance violated the protocol. */

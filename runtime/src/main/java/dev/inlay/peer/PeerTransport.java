@@ -1,20 +1,18 @@
 package dev.inlay.peer;
 
 import dev.inlay.annotation.InternalApi;
-import dev.inlay.app.internal.Loops;
 import dev.inlay.codec.JsonCodec;
 import dev.inlay.component.AppIdentity;
+import dev.inlay.internal.concurrent.Lazy;
 import dev.inlay.message.InvokeRequest;
 import dev.inlay.message.InvokeResponse;
 import dev.inlay.protocol.internal.peer.ServiceInvocationGrpc;
 import dev.inlay.telemetry.GrpcCallListener;
 import dev.inlay.time.TimeSource;
-import dev.inlay.time.internal.DetachedThreads;
 import io.grpc.CallOptions;
 import io.grpc.Channel;
-import io.grpc.ConnectivityState;
-import io.grpc.ManagedChannel;
-import io.netty.channel.EventLoopGroup;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
 import reactor.core.publisher.Mono;
 import reactor.core.scheduler.Schedulers;
 import reactor.netty.resources.LoopResources;
@@ -32,9 +30,10 @@ public final class PeerTransport {
     /** Room for headers beside a body of the maximum size. */
     static final int ENVELOPE_SIZE = 1 << 20;
 
-    private final PeerConnections connections;
+    private final Lazy<PeerConnections> connections;
     private final LoopResources loops;
     private final JsonCodec json;
+    private volatile @Nullable Mono<Void> start;
 
     /**
      * Creates the transport. Connections are opened on first use.
@@ -56,20 +55,37 @@ public final class PeerTransport {
             GrpcCallListener calls,
             TimeSource time) {
         int maxMessageSize = (int) Math.min(Integer.MAX_VALUE, (long) maxBodySize + ENVELOPE_SIZE);
-        this.connections = new PeerConnections(new PeerEventLoops(loops), credentials, maxMessageSize, calls, time);
+        this.connections = new Lazy<>(
+                () -> new PeerConnections(new PeerEventLoops(loops), credentials, maxMessageSize, calls, time));
         this.loops = loops;
         this.json = json;
     }
 
     /** Loads in advance, outside of the event loops, what the first call needs, and starts their threads. */
     public Mono<Void> prepare() {
-        return Mono.<Void>fromRunnable(() -> {
-                    PeerConnections.loadGrpcExtensions();
-                    EventLoopGroup servers = new PeerEventLoops(loops).servers();
-                    DetachedThreads.prestart(servers);
-                    Loops.adopt(servers);
-                })
-                .subscribeOn(Schedulers.boundedElastic());
+        return Mono.<Void>fromRunnable(this::prepareBlocking).subscribeOn(Schedulers.boundedElastic());
+    }
+
+    /** As {@link #prepare}, on this thread. The event loops inherit its thread-local values. */
+    public void prepareBlocking() {
+        PeerConnections.loadGrpcExtensions();
+        PeerConnections unused = connections.get();
+        new PeerEventLoops(loops).prestart();
+    }
+
+    /** Lets each call wait for this, instead of a {@link #prepare} in advance. It must make the credentials usable, too. */
+    public void startOnFirstCall(Mono<Void> preparation) {
+        start = preparation.onErrorMap(error -> PeerException.notStarted(error));
+    }
+
+    /** Completes when calls can be made. Fails with {@link PeerException}. */
+    public Mono<Void> whenStarted() {
+        return Objects.requireNonNullElse(start, Mono.empty());
+    }
+
+    private <T> Mono<T> afterStart(Mono<T> call) {
+        Mono<Void> preparation = start;
+        return preparation == null ? call : preparation.then(call);
     }
 
     /**
@@ -83,46 +99,43 @@ public final class PeerTransport {
         CallOptions options = StreamingCall.isOneFrame(request) ? CallerStreams.ONE_FRAME : CallOptions.DEFAULT;
         Mono<InvokeResponse> streaming = Mono.create(sink -> new StreamingCall(
                         connections
+                                .get()
                                 .get(address, callee)
                                 .newCall(ServiceInvocationGrpc.getCallLocalStreamMethod(), options),
                         request,
                         json,
                         sink)
                 .start());
-        return streaming.onErrorResume(
-                PeerException.class,
-                error -> error.isUnimplemented() && request.body().isReplayable()
-                        ? UnaryCall.of(channel(address, callee), request, json)
-                        : Mono.error(error));
+        return afterStart(streaming)
+                .onErrorResume(
+                        PeerException.class,
+                        error -> error.isUnimplemented() && request.body().isReplayable()
+                                ? UnaryCall.of(channel(address, callee), request, json)
+                                : Mono.error(error));
     }
 
     /** The connection to an address, for calls of any service. It may not be established yet. */
     Channel channel(PeerAddress address, AppIdentity callee) {
-        ManagedChannel channel = connections.get(address, callee).first();
-        if (channel.getState(false) == ConnectivityState.TRANSIENT_FAILURE) {
-            // Callers delay their retries. gRPC's back-off would refuse a restarted host for up to two minutes.
-            channel.resetConnectBackoff();
-        }
-        return channel;
+        return connections.get().channel(address, callee);
     }
 
     /** Completes if a port accepts connections. Sends nothing. */
     public Mono<Void> probe(PeerAddress address) {
-        return PortProbe.connect(address, new PeerEventLoops(loops));
+        return afterStart(Mono.defer(() -> PortProbe.connect(address, new PeerEventLoops(loops))));
     }
 
     /** Removes the connection to an application at an address; the next call opens a new one. */
     public void drop(PeerAddress address, AppIdentity callee) {
-        connections.drop(address, callee);
+        connections.ifCreated(open -> open.drop(address, callee));
     }
 
     /** Closes the connections to an instance that is gone. Their calls fail now, not when a keep-alive finds it silent. */
     public void abort(PeerAddress address) {
-        connections.close(address::equals);
+        connections.ifCreated(open -> open.close(address::equals));
     }
 
     /** Closes all connections; their current calls fail. */
     public void close() {
-        connections.closeAll();
+        connections.ifCreated(PeerConnections::closeAll);
     }
 }

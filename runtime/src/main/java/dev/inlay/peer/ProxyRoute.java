@@ -102,6 +102,7 @@ interface ProxyRoute {
         public Mono<Destination> find() {
             return resolution
                     .find(callee)
+                    .delayUntil(address -> transport.whenStarted())
                     .map(address -> new Destination(transport.channel(address, callee), () -> {
                         transport.drop(address, callee);
                         resolution.forget(callee, address);

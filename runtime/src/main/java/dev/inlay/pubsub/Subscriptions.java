@@ -341,7 +341,8 @@ final class Subscriptions implements TopicRegistry, ListenerRegistry {
     }
 
     private Mono<List<Subscription>> question(AppChannel application) {
-        TopicCallbacks callbacks = TopicCallbacks.of(application);
+        // The class loads gRPC, which an application that speaks HTTP does not need.
+        TopicCallbacks callbacks = application.grpc() == null ? null : TopicCallbacks.of(application);
         if (callbacks != null) {
             return retried(callbacks.subscriptions()).map(document -> read(document, false));
         }

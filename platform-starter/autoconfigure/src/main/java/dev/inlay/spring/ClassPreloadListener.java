@@ -6,6 +6,7 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.lang.reflect.Constructor;
 import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.Executor;
 import java.util.function.BooleanSupplier;
@@ -29,6 +30,11 @@ final class ClassPreloadListener implements ApplicationListener<SpringApplicatio
     /** Written by {@code StartupClassesTests}. Spring needs Actuator's classes before it creates the runtime. */
     private static final List<String> LISTS =
             List.of("META-INF/inlay/startup-classes-complete", "META-INF/inlay/startup-classes");
+
+    /** Netty, gRPC and what else only the internal port needs. */
+    private static final String PORT_LIST = "META-INF/inlay/startup-classes-port";
+
+    private static final String SQLITE_DRIVER = "org.sqlite.";
 
     private final ClassLoader classes;
     private final BooleanSupplier isUseful;
@@ -60,7 +66,7 @@ final class ClassPreloadListener implements ApplicationListener<SpringApplicatio
         if (event instanceof ApplicationEnvironmentPreparedEvent prepared) {
             if (isEnabled(prepared.getEnvironment()) && isUseful.getAsBoolean()) {
                 hasStartEnded = false;
-                background.execute(this::preload);
+                preloadFor(prepared.getEnvironment());
             }
         } else if (event instanceof ApplicationReadyEvent || event instanceof ApplicationFailedEvent) {
             hasStartEnded = true;
@@ -74,14 +80,25 @@ final class ClassPreloadListener implements ApplicationListener<SpringApplicatio
                 && !environment.containsProperty("spring.context.exit");
     }
 
-    private void preload() {
+    private void preloadFor(Environment environment) {
+        List<String> lists = new ArrayList<>(LISTS);
+        if (!StartProperties.mayKeepPortClosed(environment)) {
+            lists.add(PORT_LIST);
+        }
+        boolean usesFiles = !environment.containsProperty("inlay.cluster.store");
+        background.execute(() -> preload(lists, usesFiles));
+    }
+
+    private void preload(List<String> lists, boolean usesFiles) {
         try {
-            for (String list : LISTS) {
+            for (String list : lists) {
                 for (String name : read(list)) {
                     if (hasStartEnded) {
                         return;
                     }
-                    link(name);
+                    if (usesFiles || !name.startsWith(SQLITE_DRIVER)) {
+                        link(name);
+                    }
                 }
             }
         } catch (IOException | RuntimeException e) {

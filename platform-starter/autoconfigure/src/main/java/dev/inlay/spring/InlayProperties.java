@@ -60,6 +60,7 @@ import org.springframework.util.unit.DataSize;
  * @param jobs Settings of jobs.
  * @param background Settings of background work: jobs, reminders, listeners, bindings and activities.
  * @param contract Settings for stored work that meets changed code.
+ * @param start Settings of the start.
  */
 @ConfigurationProperties("inlay")
 public record InlayProperties(
@@ -92,7 +93,8 @@ public record InlayProperties(
         @Nullable Boolean exactJson,
         @DefaultValue @NestedConfigurationProperty JobProperties jobs,
         @DefaultValue @NestedConfigurationProperty BackgroundProperties background,
-        @DefaultValue @NestedConfigurationProperty ContractProperties contract) {
+        @DefaultValue @NestedConfigurationProperty ContractProperties contract,
+        @DefaultValue @NestedConfigurationProperty StartProperties start) {
 
     @ConstructorBinding
     public InlayProperties {}
@@ -105,7 +107,7 @@ public record InlayProperties(
         STANDARD
     }
 
-    /** Properties with the default settings of the contract. */
+    /** Properties with the default settings of the contract and of the start. */
     public InlayProperties(
             boolean enabled,
             boolean isolated,
@@ -166,7 +168,8 @@ public record InlayProperties(
                 exactJson,
                 jobs,
                 background,
-                ContractProperties.DEFAULTS);
+                ContractProperties.DEFAULTS,
+                StartProperties.DEFAULTS);
     }
 
     /** Properties with version 1 of the defaults. */

@@ -57,6 +57,10 @@ abstract class UnwantedClientFilter implements AutoConfigurationImportFilter, Be
         return isPresent.test(name, classes);
     }
 
+    boolean mayKeepPortClosed() {
+        return environment != null && StartProperties.mayKeepPortClosed(environment);
+    }
+
     boolean hasProperty(String name) {
         return environment != null && environment.containsProperty(name);
     }

@@ -55,6 +55,7 @@ public final class ApplicationJobs {
         if (settings.isClient()) {
             scheduler.leaveTriggersToOthers();
         }
+        scheduler.logRegistrationAt(cluster.stepLevel());
         cluster.onWithheld(scheduler::exclude);
         cluster.onRejoin(scheduler::recoverClaims);
         return SchedulerMoves.to(scheduler, location, null, app, state, time);

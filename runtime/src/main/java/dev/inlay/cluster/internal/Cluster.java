@@ -28,6 +28,7 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import org.slf4j.event.Level;
 import reactor.core.publisher.Mono;
 
 /** What a runtime gets from a cluster instead of from the control plane: identity, placement and name resolution. Thread-safe. */
@@ -46,6 +47,8 @@ public final class Cluster {
     private final Mono<Void> left = Mono.defer(this::leaveOnce).cache();
 
     private volatile @Nullable Function<MailboxStore, Mailbox.Settings> mailboxSettings;
+    private volatile boolean defersKeys;
+    private volatile Level stepLevel = Level.INFO;
 
     /** Connects to nothing yet. */
     public Cluster(
@@ -72,8 +75,9 @@ public final class Cluster {
     }
 
     private Mono<Void> joinOnce() {
-        return store.whenReady().flatMap(ready -> Mono.when(identity.start(ready), enableMailbox(ready))
-                .then(member.join(ready)));
+        return store.whenReady()
+                .flatMap(ready -> Mono.when(defersKeys ? Mono.empty() : identity.start(ready), enableMailbox(ready))
+                        .then(member.join(ready)));
     }
 
     /** A member that has chosen the network needs no table: it uses the mailbox only with members that have made sure of one. */
@@ -129,6 +133,35 @@ public final class Cluster {
     /** Refuses further calls through the database, and completes when those in progress have been answered. */
     public Mono<Void> drainCalls() {
         return Mono.defer(member.mailbox()::drain);
+    }
+
+    /** Lets {@link #join} do without the keys, so that a cluster without calls has no certificate authority. Must precede it. */
+    public void deferKeys() {
+        defersKeys = true;
+    }
+
+    /** Gets the deferred keys, and keeps them current. May be repeated only after a failure. */
+    public Mono<Void> loadKeys() {
+        return store.whenReady().flatMap(identity::start);
+    }
+
+    /**
+     * See {@link PortDemand#start}. Must follow {@link #join}.
+     *
+     * @param isInvocable whether the instance accepts calls of other applications
+     */
+    public Mono<Void> openPortWhenNeeded(Mono<Void> opening, boolean isInvocable) {
+        return member.openPortWhenNeeded(opening, isInvocable);
+    }
+
+    /** Sets the level of the lines that report the steps of joining. */
+    public void logStepsAt(Level level) {
+        stepLevel = level;
+        member.logFirstListAt(level);
+    }
+
+    Level stepLevel() {
+        return stepLevel;
     }
 
     /** For the internal port and for calls of other members, after {@link #join}. */

@@ -21,6 +21,7 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import org.slf4j.event.Level;
 import reactor.core.publisher.Mono;
 
 /** This instance in the member list, which feeds its placement and its name resolution. It has no sockets. Thread-safe. */
@@ -46,6 +47,7 @@ final class ClusterMember implements Membership.Participant, MemberPlacement.Mem
     private final MemberAdmission admission;
     private final MemberMailbox mailbox;
     private final boolean isClient;
+    private final PortDemand portDemand = new PortDemand(this::needsPort);
     private final ProcessName process = new ProcessName();
 
     /** It is read once, because each change of a description has to be announced. */
@@ -56,6 +58,8 @@ final class ClusterMember implements Membership.Participant, MemberPlacement.Mem
     private volatile Consumer<Set<String>> withheldListener = types -> {};
     private volatile Runnable rejoinListener = () -> {};
     private volatile Reachability reachability = Reachability.UNIMPAIRED;
+    private volatile Level firstListLevel = Level.INFO;
+    private volatile boolean isInvocable;
     private volatile MemberList list;
     private volatile @Nullable String conflict;
     private volatile @Nullable Long unreportedSince;
@@ -145,6 +149,26 @@ final class ClusterMember implements Membership.Participant, MemberPlacement.Mem
         withheldListener = listener;
     }
 
+    void logFirstListAt(Level level) {
+        firstListLevel = level;
+    }
+
+    Mono<Void> openPortWhenNeeded(Mono<Void> opening, boolean acceptsInvocations) {
+        isInvocable = acceptsInvocations;
+        if (acceptsInvocations) {
+            resolver.serveOnDemand();
+        }
+        return portDemand.start(opening).then(membership.announce(false));
+    }
+
+    /** Any other application may invoke this one, and only members can. */
+    private boolean needsPort() {
+        return !placement.hosted().isEmpty()
+                || (isInvocable
+                        && list.others()
+                                .anyMatch(other -> !other.description().app().equals(app)));
+    }
+
     /** Completes when the list has been read, or the first attempt has failed; further ones follow. */
     Mono<Void> join(MemberStore store) {
         return Mono.defer(() -> {
@@ -166,19 +190,22 @@ final class ClusterMember implements Membership.Participant, MemberPlacement.Mem
         String failure = membership.failure();
         return new ClusterStatus(
                 hasLease(),
-                list.members().values().stream()
-                        .map(MemberList.Entry::description)
-                        .map(member -> new ClusterStatus.Member(
-                                member.app(),
-                                member.address(),
-                                member.isServing(),
-                                member.actorTypes(),
-                                member.instance()))
-                        .toList(),
+                list.members().values().stream().map(this::status).toList(),
                 failure == null ? conflict : failure,
                 reachability.warning(),
                 reachability.unreachableTypes(),
                 membership.timeWithoutLease());
+    }
+
+    private ClusterStatus.Member status(MemberList.Entry entry) {
+        MemberDescription member = entry.description();
+        return new ClusterStatus.Member(
+                member.app(),
+                member.address(),
+                member.isServing(),
+                member.actorTypes(),
+                member.instance(),
+                entry.id().equals(list.self()));
     }
 
     @Override
@@ -193,7 +220,7 @@ final class ClusterMember implements Membership.Participant, MemberPlacement.Mem
 
     @Override
     public Mono<Void> announce() {
-        return membership.announce(true);
+        return portDemand.check().then(membership.announce(true));
     }
 
     @Override
@@ -220,7 +247,9 @@ final class ClusterMember implements Membership.Participant, MemberPlacement.Mem
                 isClient,
                 contracts.own(),
                 true,
-                address == null ? "" : instance.updateAndGet(first -> first.isEmpty() ? process.get() : first),
+                address == null && !portDemand.isStarted()
+                        ? ""
+                        : instance.updateAndGet(first -> first.isEmpty() ? process.get() : first),
                 mailbox.offer());
     }
 
@@ -273,11 +302,13 @@ final class ClusterMember implements Membership.Participant, MemberPlacement.Mem
             reportChanges(previous, next);
         }
         checkAddress(next);
+        portDemand.check().subscribe();
     }
 
     private void reportChanges(MemberList previous, MemberList next) {
         if (!previous.members().keySet().equals(next.members().keySet())) {
-            LOG.info("Members of the cluster: {}", next.members().size());
+            LOG.atLevel(previous.members().isEmpty() ? firstListLevel : Level.INFO)
+                    .log("Members of the cluster: {}", next.members().size());
         }
         previous.others()
                 .filter(member -> !next.members().containsKey(member.id()))

@@ -21,14 +21,14 @@ import org.jspecify.annotations.Nullable;
  *
  * @param app with the default namespace if it has none
  * @param address its internal port; null while that is not open
- * @param isServing whether it accepts calls of its app id
+ * @param isServing whether it accepts calls of its app id; without an address, it opens its port when another application joins
  * @param actorTypes those that it hosts
  * @param routingRules as a {@link RuleDirectory} has them; empty also for a release that does not advertise them
  * @param candidacy null if it has no actor types, or is of a release that hosts its types in any case
  * @param isClient whether it will never host actors
  * @param contract the fingerprints of what it stores and handles; empty also for a release that does not announce them
  * @param sendsId whether its calls have its id; false for a release whose calls do not
- * @param instance its name in the history of jobs; empty while its port is not open, and for a release that does not tell
+ * @param instance its name in the history of jobs; empty while it starts, for a client, and for a release that does not tell
  * @param mailbox null on a store without one, and for a release without one
  */
 record MemberDescription(

@@ -4,9 +4,10 @@ import dev.inlay.internal.concurrent.Alarm;
 import dev.inlay.internal.concurrent.BoundedQueue;
 import dev.inlay.internal.concurrent.QueueLimit;
 import dev.inlay.internal.sql.Connector.Fault;
-import dev.inlay.time.BlockingThreads;
 import dev.inlay.time.Durations;
 import dev.inlay.time.TimeSource;
+import dev.inlay.time.internal.DetachedThreads;
+import dev.inlay.time.internal.ElasticScheduler;
 import java.sql.SQLException;
 import java.sql.SQLTimeoutException;
 import java.time.Duration;
@@ -21,7 +22,6 @@ import org.jspecify.annotations.Nullable;
 import reactor.core.Disposable;
 import reactor.core.Disposables;
 import reactor.core.publisher.Mono;
-import reactor.core.scheduler.Scheduler;
 import reactor.core.scheduler.Schedulers;
 
 /**
@@ -44,7 +44,10 @@ public final class ConnectionPool {
     private final int size;
     private final Duration maxIdleTime;
     private final TimeSource time;
-    private final Scheduler threads;
+
+    /** Reuses the thread that was idle last, so that the others end while the application only polls. */
+    private final ElasticScheduler threads;
+
     private final IdleSessions idle;
     private final Alarm timeouts;
     private final Disposable.Swap idleEviction = Disposables.swap();
@@ -75,7 +78,7 @@ public final class ConnectionPool {
         this.reducedSize = size;
         this.maxIdleTime = maxIdleTime;
         this.time = time.uncontrolled();
-        this.threads = BlockingThreads.create(size, name);
+        this.threads = new ElasticScheduler(size, DetachedThreads.factory(name));
         this.timeouts = new Alarm(this::expireOverdue, TIMEOUT_PRECISION, this.time);
         this.idle = new IdleSessions(this.time);
         this.queue = new BoundedQueue<>("the database at " + connector.address(), QueueLimit.STANDARD);
@@ -312,7 +315,7 @@ public final class ConnectionPool {
                 queue.close();
             }
             idleEviction.dispose();
-            threads.dispose();
+            threads.finish();
             idle.close();
         });
     }

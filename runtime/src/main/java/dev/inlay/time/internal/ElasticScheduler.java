@@ -98,6 +98,12 @@ public final class ElasticScheduler implements Scheduler {
         runners.forEach(runner -> runner.thread.interrupt());
     }
 
+    /** Rejects further tasks, and lets the threads end when they have run those that were accepted. */
+    public synchronized void finish() {
+        isDisposed = true;
+        idle.forEach(runner -> LockSupport.unpark(runner.thread));
+    }
+
     @Override
     public boolean isDisposed() {
         return isDisposed;

@@ -88,7 +88,7 @@ class InlayRunTests {
         orders.post("/checkouts/42?price=5", "");
         orders.post("/checkouts/42/approval", "");
         inlay.awaitLine("Shipped order 42");
-        assertThat(readLog("order-service")).contains("Component loaded: statestore");
+        assertThat(readLog("order-service")).contains("Data: state of 'statestore'");
         assertThat(inlay.lines())
                 .anyMatch(line -> line.equals(ORDER_SERVICE_PREFIX + OrderLog.RECEIVED + 1))
                 .anyMatch(line -> line.startsWith(CLIENT_SERVICE_PREFIX) && line.contains("Order 1 was accepted"));

@@ -51,6 +51,32 @@ class ClassPreloadListenerTests {
         assertThat(requested).containsExactly("java.util.Timer", "java.util.BitSet", "java.util.Stack");
     }
 
+    @ParameterizedTest
+    @CsvSource({"1, , true", "2, , true", "3, , false", "3, always, true", "2, when-needed, false"})
+    void loadsTheClassesOfThePortOnlyIfItAlwaysOpens(String defaults, String port, boolean isLoaded) {
+        lists.put(LIST + "-port", "java.util.Timer");
+        environment.setProperty("inlay.defaults", defaults);
+        if (port != null) {
+            environment.setProperty("inlay.start.port", port);
+        }
+
+        begin();
+        background.forEach(Runnable::run);
+
+        assertThat(requested.contains("java.util.Timer")).isEqualTo(isLoaded);
+    }
+
+    @Test
+    void aMemberOfAClusterLoadsNoDriverForFiles() {
+        lists.put(LIST, "org.sqlite.JDBC\njava.util.BitSet");
+        environment.setProperty("inlay.cluster.store", "postgresql");
+
+        begin();
+        background.forEach(Runnable::run);
+
+        assertThat(requested).containsExactly("java.util.BitSet");
+    }
+
     @Test
     void runsNoStaticInitializer() {
         lists.put(LIST, WithInitializer.class.getName());

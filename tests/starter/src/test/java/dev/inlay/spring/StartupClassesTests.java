@@ -48,18 +48,26 @@ class StartupClassesTests {
 
     private static Start plain;
     private static Start slim;
+    private static Start slimWithoutPort;
     private static Start complete;
 
     @BeforeAll
     static void start(@TempDir Path folder) throws IOException {
-        try (Application withoutStarter = Application.start("plain", folder);
-                Application withSlim = Application.start("slim", folder)) {
+        try (Application withoutStarter = Application.start("plain", folder, withPort());
+                Application withSlim = Application.start("slim", folder, withPort())) {
             plain = withoutStarter.awaitStart();
             slim = withSlim.awaitStart();
         }
-        try (Application withComplete = Application.start("complete", folder)) {
+        try (Application withComplete = Application.start("complete", folder, withPort());
+                Application withoutPort = Application.start("slim", folder, "--inlay.start.port=when-needed")) {
+            slimWithoutPort = withoutPort.awaitStart();
             complete = withComplete.awaitStart();
         }
+    }
+
+    /** A port that the system chooses may have belonged to another test, whose clients would load classes here. */
+    private static String withPort() {
+        return "--inlay.internal-grpc-port=" + FreePorts.find();
     }
 
     @Test
@@ -88,15 +96,20 @@ class StartupClassesTests {
                 .isSubsetOf("dev.inlay.spring.internal.dashboard.DashboardProperties");
     }
 
-    /** Both generations of Spring Boot share this list, so it has no class of Spring. */
+    /** Both generations of Spring Boot share these lists, so they have no class of Spring. */
     @Test
     void theClassesThatTheSlimStarterAddsAreListedForPreloading() throws IOException {
-        List<String> added = slim.verifiedBeyond(plain).stream()
+        Path lists = STARTERS.resolve("autoconfigure/src/main/resources/META-INF/inlay");
+
+        checkList(lists.resolve("startup-classes"), withoutSpring(slimWithoutPort.verifiedBeyond(plain)), IS_BOOT_3);
+        checkList(
+                lists.resolve("startup-classes-port"), withoutSpring(slim.verifiedBeyond(slimWithoutPort)), IS_BOOT_3);
+    }
+
+    private static List<String> withoutSpring(List<String> classes) {
+        return classes.stream()
                 .filter(name -> !name.startsWith("org.springframework."))
                 .toList();
-
-        checkList(
-                STARTERS.resolve("autoconfigure/src/main/resources/META-INF/inlay/startup-classes"), added, IS_BOOT_3);
     }
 
     @Test
@@ -177,8 +190,8 @@ class StartupClassesTests {
             return Files.readString(built(name).resolve("runtime.classpath"));
         }
 
-        static Application start(String name, Path folder) throws IOException {
-            Path home = Files.createDirectory(folder.resolve(name));
+        static Application start(String name, Path folder, String portProperty) throws IOException {
+            Path home = Files.createTempDirectory(folder, name);
             Path classLog = home.resolve("classes.log");
             int port = FreePorts.find();
             List<String> command = List.of(
@@ -192,9 +205,7 @@ class StartupClassesTests {
                     "dev.inlay.benchmarks.startup.StartupApplication",
                     "--server.address=127.0.0.1",
                     "--server.port=" + port,
-                    // A port that the system chooses may have belonged to another test, whose clients would load
-                    // classes here.
-                    "--inlay.internal-grpc-port=" + FreePorts.find(),
+                    portProperty,
                     // Otherwise a class would be in the log only because it is in a list.
                     "--spring.backgroundpreinitializer.ignore=true",
                     "--logging.level.org.springframework.boot.availability=debug");

@@ -37,7 +37,7 @@ final class Reader implements AutoCloseable {
 
     private static final Duration LIMIT = Duration.ofMinutes(2);
     private static final String START = "mvn spring-boot:run";
-    private static final String READY = "Serving calls of app id 'shop'";
+    private static final String READY = "Registered: ";
 
     /** The page tells the reader to repeat this request while the workflow is still at work. */
     private static final Pattern REPEATABLE = Pattern.compile("curl \\S+/status");

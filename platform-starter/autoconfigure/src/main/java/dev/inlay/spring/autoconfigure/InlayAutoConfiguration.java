@@ -2,6 +2,7 @@ package dev.inlay.spring.autoconfigure;
 
 import dev.inlay.InlayRuntime;
 import dev.inlay.InlayRuntimes;
+import dev.inlay.actor.typed.ActorClass;
 import dev.inlay.annotation.InternalApi;
 import dev.inlay.app.AppChannel;
 import dev.inlay.codec.JsonCodec;
@@ -14,6 +15,7 @@ import dev.inlay.spring.AppIdentityResolver;
 import dev.inlay.spring.InlayProperties;
 import dev.inlay.spring.InlayRuntimeCustomizer;
 import dev.inlay.spring.internal.BlockingClients;
+import dev.inlay.spring.internal.UsedComponentsLifecycle;
 import dev.inlay.spring.internal.VersionedDefaults;
 import dev.inlay.spring.internal.call.BackgroundLifecycle;
 import dev.inlay.spring.internal.call.BackgroundShutdown;
@@ -22,6 +24,7 @@ import dev.inlay.spring.internal.json.ApplicationCodec;
 import dev.inlay.spring.internal.report.DiscardedCallCheck;
 import dev.inlay.spring.internal.report.StartupSummary;
 import dev.inlay.spring.internal.report.StrandedWorkLog;
+import dev.inlay.spring.internal.workflow.WorkflowType;
 import dev.inlay.spring.lifecycle.ActorsLifecycle;
 import dev.inlay.spring.lifecycle.ComponentsLifecycle;
 import dev.inlay.spring.lifecycle.RuntimeStarter;
@@ -141,6 +144,9 @@ public class InlayAutoConfiguration {
         RuntimePropertiesMapper mapper = new RuntimePropertiesMapper(properties, environment);
         List<ComponentFactory> ownFactories = factories.stream().toList();
         InlayRuntimes.Builder builder = mapper.runtimeBuilder(app, ownFactories).codec(codec);
+        if (mapper.opensPortWhenNeeded(hasBean(context, ActorClass.class) || hasBean(context, WorkflowType.class))) {
+            builder.openPortWhenNeeded();
+        }
         InlayProperties.Cluster.Store store = mapper.clusterStore();
         ClusterConfigurer cluster = store == null ? null : new ClusterConfigurer(store, properties, app, context);
         if (cluster != null) {
@@ -191,6 +197,10 @@ public class InlayAutoConfiguration {
         return runtime;
     }
 
+    private static boolean hasBean(ListableBeanFactory beans, Class<?> type) {
+        return beans.getBeanNamesForType(type, false, false).length > 0;
+    }
+
     /** Uses the registries of the application, so that the actuator and metrics include the runtime. */
     @Bean
     @ConditionalOnMissingBean(name = "inlayObservedRuntime")
@@ -227,6 +237,11 @@ public class InlayAutoConfiguration {
     ComponentsLifecycle inlayComponentsLifecycle(
             InlayRuntime runtime, RuntimeStarter starter, InlayProperties properties) {
         return new ComponentsLifecycle(runtime, starter, properties.shutdownGrace());
+    }
+
+    @Bean
+    UsedComponentsLifecycle inlayUsedComponentsLifecycle(ConfigurableApplicationContext context) {
+        return new UsedComponentsLifecycle(context.getBeanFactory());
     }
 
     @Bean

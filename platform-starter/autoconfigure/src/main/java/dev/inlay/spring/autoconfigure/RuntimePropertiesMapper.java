@@ -12,6 +12,7 @@ import dev.inlay.lock.LockBlock;
 import dev.inlay.lock.internal.LazyLockStore;
 import dev.inlay.peer.ServiceAddresses;
 import dev.inlay.spring.InlayProperties;
+import dev.inlay.spring.StartProperties;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -93,6 +94,15 @@ final class RuntimePropertiesMapper {
                     "Only a member moves data into its cluster. Set inlay.cluster.store, and neither inlay.cluster.member=false nor"
                             + " a control plane; or remove this property.");
         }
+        // With Dapr's API, no bean shows what is used.
+        if (properties.start().components() == StartProperties.Components.WHEN_NEEDED
+                && !properties.isolated()
+                && !properties.api().enabled()) {
+            builder.deferDefaultComponents();
+        }
+        if (properties.start().log() == StartProperties.Log.SUMMARY) {
+            builder.startQuietly();
+        }
         if (hasNameResolver() || !isClusterMember()) {
             builder.defaultNameResolver(nameResolver());
         }
@@ -117,6 +127,25 @@ final class RuntimePropertiesMapper {
             builder.defaultComponent(embeddedStore(app));
         }
         return builder;
+    }
+
+    /**
+     * Whether the network is left to its first use. An application that says how or where it is to be called expects calls.
+     *
+     * @param hasActors whether it has classes of actors or workflows. In a cluster, the network then starts beside the other beans.
+     */
+    boolean opensPortWhenNeeded(boolean hasActors) {
+        boolean expectsCalls = (hasActors && isClusterMember() && !isClusterClient())
+                || properties.api().enabled()
+                || properties.kubernetes().enabled()
+                || properties.internalGrpcPort() != null
+                || properties.hostAddress() != null
+                || hasNameResolver()
+                || StringUtils.hasText(properties.cluster().sslBundle())
+                || (properties.invoke().serve() && environment.containsProperty("inlay.invoke.serve"))
+                || environment.containsProperty("DAPR_INTERNAL_GRPC_PORT")
+                || environment.containsProperty("DAPR_HOST_IP");
+        return properties.start().port() == StartProperties.Port.WHEN_NEEDED && !expectsCalls;
     }
 
     /** Whether the properties ask for a certain file as the default store. */

@@ -49,6 +49,9 @@ public final class VersionedDefaults implements ConfigurationPropertiesBindHandl
             new Change(3, "inlay.jobs.follow-own-key", "true"),
             new Change(3, "inlay.pubsub.keep-all-undeliverable", "true"),
             new Change(3, COMPACT_HISTORY, "true"),
+            new Change(3, "inlay.start.port", "when-needed"),
+            new Change(3, "inlay.start.components", "when-needed"),
+            new Change(3, "inlay.start.log", "summary"),
             new Change(3, "inlay.workflows.exclusive-handlers", "true"),
             new Change(3, "inlay.workflows.strict-runs", "true"));
 
@@ -71,6 +74,18 @@ public final class VersionedDefaults implements ConfigurationPropertiesBindHandl
                 ? configurable.getPropertySources().get(SOURCE_NAME)
                 : null;
         return environment.containsProperty(property) && (defaults == null || !defaults.containsProperty(property));
+    }
+
+    /** The value that the property will probably have, for code that runs before all sources are known; null for the original default. */
+    public static @Nullable String predict(Environment environment, String property) {
+        String version = environment.getProperty(PROPERTY, "1").strip();
+        return CHANGES.stream()
+                .filter(change -> change.property().equals(property)
+                        && version.matches("\\d")
+                        && change.version() <= Integer.parseInt(version))
+                .map(change -> environment.getProperty(property, change.value()))
+                .findFirst()
+                .orElseGet(() -> environment.getProperty(property));
     }
 
     @Override

@@ -6,6 +6,7 @@ import dev.inlay.app.AppChannel;
 import dev.inlay.app.AppHealth;
 import dev.inlay.cluster.internal.PortlessAddress;
 import dev.inlay.peer.PeerAddress;
+import dev.inlay.spring.InlayProperties;
 import dev.inlay.time.TimeSource;
 import java.time.Duration;
 import org.jspecify.annotations.Nullable;
@@ -78,16 +79,22 @@ public final class ServingLifecycle implements RunningLifecycle, ApplicationList
                 .then(runtime.startInbound(AppHealth.alwaysHealthy()))
                 .block();
         PeerAddress address = runtime.internalAddress();
-        if (address == null) {
+        if (address == null && isClient()) {
             LOG.info(
                     "This instance of '{}' is a client: other instances run its actors and its background work",
                     runtime.app().appId());
-        } else if (!PortlessAddress.is(address)) {
+        } else if (address != null && !PortlessAddress.is(address)) {
             LOG.info("Serving calls of app id '{}' on {}", runtime.app().appId(), address);
         }
         LOG.debug(
                 "The main thread waited {} ms for serving",
                 time.since(startTime).toMillis());
+    }
+
+    private boolean isClient() {
+        InlayProperties properties =
+                context.getBeanProvider(InlayProperties.class).getIfUnique();
+        return properties != null && properties.cluster().role() == InlayProperties.Cluster.Role.CLIENT;
     }
 
     /** Only marks the bean as running, so that Spring calls {@link #stop(Runnable)}. */

@@ -3,11 +3,13 @@ package dev.inlay.spring.serving;
 import dev.inlay.annotation.InternalApi;
 import dev.inlay.app.AppChannel;
 import dev.inlay.app.HttpAppChannel;
+import dev.inlay.internal.concurrent.Lazy;
 import dev.inlay.message.InvokeRequest;
 import dev.inlay.message.InvokeResponse;
 import dev.inlay.spring.internal.web.RouteCalls;
 import dev.inlay.spring.internal.web.ServletRoutes;
 import java.net.URI;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -25,7 +27,7 @@ public final class LoopbackAppChannel implements AppChannel {
 
     private static final boolean HAS_SPRING_MVC = isPresent("org.springframework.web.servlet.DispatcherServlet");
 
-    private final Client sockets = new Client(new HttpAppChannel(this::address));
+    private final Client sockets = new Client(() -> new HttpAppChannel(this::address));
     private final ApplicationWebServer server;
 
     /** Null if only sockets are to be used. */
@@ -111,7 +113,7 @@ public final class LoopbackAppChannel implements AppChannel {
             current = new Route(
                     address,
                     tomcat,
-                    tomcat == null ? sockets : new Client(new HttpAppChannel(address, tomcat::connect)));
+                    tomcat == null ? sockets : new Client(() -> new HttpAppChannel(address, tomcat::connect)));
             route = current;
         }
         return current;
@@ -139,17 +141,17 @@ public final class LoopbackAppChannel implements AppChannel {
     /** The first call creates the event loops of the client, for which the caller's event loop must not wait. */
     private static final class Client {
 
-        private final HttpAppChannel http;
+        private final Supplier<HttpAppChannel> http;
         private volatile boolean hasResponded;
 
-        Client(HttpAppChannel http) {
-            this.http = http;
+        Client(Supplier<HttpAppChannel> http) {
+            this.http = new Lazy<>(http);
         }
 
         Mono<InvokeResponse> call(InvokeRequest request) {
             return hasResponded
-                    ? http.invoke(request)
-                    : http.invoke(request)
+                    ? http.get().invoke(request)
+                    : Mono.defer(() -> http.get().invoke(request))
                             .subscribeOn(Schedulers.boundedElastic())
                             .doOnNext(response -> hasResponded = true);
         }

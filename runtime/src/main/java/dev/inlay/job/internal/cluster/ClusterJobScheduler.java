@@ -45,6 +45,7 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import org.slf4j.event.Level;
 import reactor.core.publisher.Flux;
 import reactor.core.publisher.Mono;
 
@@ -73,6 +74,7 @@ public final class ClusterJobScheduler extends StoreJobScheduler implements Task
     private volatile @Nullable ClusterReplica replica;
     private volatile @Nullable JobStore opened;
     private volatile boolean isClient;
+    private volatile Level registrationLevel = Level.INFO;
 
     // Guarded by this.
     private Set<String> remindedTypes = Set.of();
@@ -97,6 +99,11 @@ public final class ClusterJobScheduler extends StoreJobScheduler implements Task
     /** Lets it store jobs without ever becoming a replica, so that it claims none. Must be called first. */
     public void leaveTriggersToOthers() {
         isClient = true;
+    }
+
+    /** Sets the level of the line that reports that this instance has become a replica. Must be called first. */
+    public void logRegistrationAt(Level level) {
+        registrationLevel = level;
     }
 
     /** A client gets no {@link #offer} that would tell whether it has tasks. */
@@ -155,6 +162,7 @@ public final class ClusterJobScheduler extends StoreJobScheduler implements Task
             return new ClientTriggers(jobs, accepted, time);
         }
         ClusterReplica created = new ClusterReplica(jobs, app, accepted, lease, time);
+        created.logRegistrationAt(registrationLevel);
         replica = created;
         return created;
     }

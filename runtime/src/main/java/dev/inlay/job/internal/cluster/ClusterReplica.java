@@ -14,6 +14,7 @@ import dev.inlay.scheduler.JobSchedulerException.Reason;
 import dev.inlay.time.TimeSource;
 import java.time.Duration;
 import java.time.ZoneId;
+import org.slf4j.event.Level;
 import reactor.core.Disposable;
 import reactor.core.Disposables;
 import reactor.core.publisher.Flux;
@@ -49,6 +50,10 @@ final class ClusterReplica extends EmbeddedTriggers {
                 // Nobody else has this id.
                 () -> {},
                 time.uncontrolled());
+    }
+
+    void logRegistrationAt(Level level) {
+        membership.logRegistrationAt(level);
     }
 
     /** Registers, and claims due jobs from then on. */

@@ -15,6 +15,7 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import org.slf4j.event.Level;
 import reactor.core.Disposable;
 import reactor.core.Disposables;
 import reactor.core.publisher.Flux;
@@ -45,6 +46,7 @@ public final class Membership {
     private volatile @Nullable Replica self;
     private volatile @Nullable ReplicaLease lease;
     private volatile Duration period = PERIOD;
+    private volatile Level registrationLevel = Level.INFO;
     private volatile Mono<Void> preparation = Mono.empty();
     private List<String> latest = List.of();
 
@@ -112,6 +114,10 @@ public final class Membership {
         return current == null ? join(began) : store.renew().flatMap(registered -> update(current, registered, began));
     }
 
+    public void logRegistrationAt(Level level) {
+        registrationLevel = level;
+    }
+
     private Mono<Void> join(long beganNanos) {
         return store.join(id, address)
                 .flatMap(preparation::thenReturn)
@@ -122,7 +128,8 @@ public final class Membership {
                             joined.run(), period.multipliedBy(ReplicaWatch.MAX_MISSED - 2), beganNanos, time);
                     lease = next;
                     triggers.joined(next);
-                    LOG.info("Registered as {}", address.isEmpty() ? id : id + " with address " + address);
+                    LOG.atLevel(registrationLevel)
+                            .log("Registered as {}", address.isEmpty() ? id : id + " with address " + address);
                     triggers.start();
                 })
                 .then(Mono.defer(this::renew));

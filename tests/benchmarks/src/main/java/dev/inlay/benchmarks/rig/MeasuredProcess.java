@@ -6,8 +6,12 @@ import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -41,6 +45,43 @@ public record MeasuredProcess(ProcessHandle process, boolean withChildren) {
                     .orElseThrow(() -> new IllegalStateException(status + " does not contain VmRSS"));
         } catch (IOException e) {
             throw new UncheckedIOException("the memory of a process can be read only on Linux", e);
+        }
+    }
+
+    /** Returns the number of threads. */
+    public int threads() {
+        try (Stream<Path> threads = Files.list(proc("task"))) {
+            return (int) threads.count();
+        } catch (IOException e) {
+            throw new UncheckedIOException("the threads of a process can be read only on Linux", e);
+        }
+    }
+
+    /** Returns the number of established TCP connections, without those that it has accepted on this port. */
+    public int connectionsExceptFrom(int port) {
+        String accepted = ":%04X".formatted(port);
+        try (Stream<Path> descriptors = Files.list(proc("fd"))) {
+            Set<String> files = descriptors.map(MeasuredProcess::targetOf).collect(Collectors.toSet());
+            List<String> sockets = new ArrayList<>(Files.readAllLines(proc("net/tcp")));
+            if (Files.exists(proc("net/tcp6"))) {
+                sockets.addAll(Files.readAllLines(proc("net/tcp6")));
+            }
+            // The fields are a number, the local and the remote address, the state and, as the tenth, the inode.
+            return (int) sockets.stream()
+                    .map(line -> line.strip().split("\\s+", -1))
+                    .filter(fields -> fields[3].equals("01") && !fields[1].endsWith(accepted))
+                    .filter(fields -> files.contains("socket:[" + fields[9] + "]"))
+                    .count();
+        } catch (IOException e) {
+            throw new UncheckedIOException("the sockets of a process can be read only on Linux", e);
+        }
+    }
+
+    private static String targetOf(Path descriptor) {
+        try {
+            return Files.readSymbolicLink(descriptor).toString();
+        } catch (IOException closedMeanwhile) {
+            return "";
         }
     }
 

@@ -20,8 +20,9 @@ import java.util.function.BooleanSupplier;
  * A packaged application with the JVM's default settings.
  *
  * @param home its home folder, in which later starts find the files of the first
+ * @param properties its arguments
  */
-record Application(Path jar, List<String> options, Path home) {
+record Application(Path jar, List<String> options, Path home, List<String> properties) {
 
     private static final Duration POLL_INTERVAL = Duration.ofMillis(5);
     private static final Duration TIMEOUT = Duration.ofMinutes(2);
@@ -31,13 +32,28 @@ record Application(Path jar, List<String> options, Path home) {
      *
      * @param millisToReadiness until it has responded and accepts traffic: with a starter, also the calls of other applications
      * @param mebibytes the resident memory at that time
+     * @param cpuMillis the user and system time until then
+     * @param threads those of the process at that time, including the JVM's own
+     * @param connections its connections at that time, to any server
+     * @param lines the lines of its output
      */
-    record Start(double millisToResponse, double millisToReadiness, double mebibytes) {}
+    record Start(
+            double millisToResponse,
+            double millisToReadiness,
+            double mebibytes,
+            double cpuMillis,
+            int threads,
+            int connections,
+            int lines) {}
 
     /** The executable jar of a module of {@code tests/startup-applications}. */
     static Application built(Rig rig, Contender contender, String module) throws IOException {
         Path target = rig.settings().buildOf(contender).resolve("tests/startup-applications/" + module + "/target");
-        return new Application(target.resolve("application.jar"), List.of(), rig.newFolder(module));
+        return new Application(target.resolve("application.jar"), List.of(), rig.newFolder(module), List.of());
+    }
+
+    Application with(List<String> arguments) {
+        return new Application(jar, options, home, arguments);
     }
 
     /** Extracts the jar and creates a class archive, as docs/starter.md describes. */
@@ -49,7 +65,7 @@ record Application(Path jar, List<String> options, Path home) {
         complete(
                 "-XX:ArchiveClassesAtExit=" + archive, "-Dspring.context.exit=onRefresh", "-jar", extracted.toString());
         // With -Xshare:on, an archive that does not fit fails the start instead of slowing it.
-        return new Application(extracted, List.of("-Xshare:on", "-XX:SharedArchiveFile=" + archive), home);
+        return new Application(extracted, List.of("-Xshare:on", "-XX:SharedArchiveFile=" + archive), home, properties);
     }
 
     private void complete(String... arguments) throws IOException {
@@ -71,6 +87,7 @@ record Application(Path jar, List<String> options, Path home) {
                 "--server.address=127.0.0.1",
                 "--server.port=" + port,
                 "--logging.level.org.springframework.boot.availability=debug"));
+        command.addAll(properties);
         long begin = System.nanoTime();
         try (ChildProcess process =
                 ChildProcess.start(command, Map.of("HOME", home.toString()), home.resolve(port + ".log"))) {
@@ -79,7 +96,15 @@ record Application(Path jar, List<String> options, Path home) {
                     () -> process.lines().stream().anyMatch(line -> line.endsWith("ACCEPTING_TRAFFIC")),
                     process,
                     begin);
-            return new Start(toResponse, toReadiness, new MeasuredProcess(process).residentMebibytes());
+            MeasuredProcess measured = new MeasuredProcess(process);
+            return new Start(
+                    toResponse,
+                    toReadiness,
+                    measured.residentMebibytes(),
+                    (double) measured.cpuTime().toMillis(),
+                    measured.threads(),
+                    measured.connectionsExceptFrom(port),
+                    process.lines().size());
         }
     }
 

@@ -1,6 +1,7 @@
 package dev.inlay.benchmarks.start;
 
 import dev.inlay.benchmarks.rig.Attempt;
+import dev.inlay.benchmarks.rig.Postgres;
 import dev.inlay.benchmarks.rig.Rig;
 import dev.inlay.benchmarks.start.Application.Start;
 import dev.inlay.benchmarks.table.Contender;
@@ -20,9 +21,18 @@ public final class StartupBenchmark {
     private static final String EXTRACTED = "start of an application, slim starter, extracted, class archive";
     private static final String BOOT_4 = "start of an application, slim starter, Spring Boot 4";
 
+    private static final String JOBS = "start of an application with jobs in PostgreSQL";
+    private static final String JOBS_OF_LIBRARY =
+            "start of an application with jobs in PostgreSQL, raw with db-scheduler";
+
     private StartupBenchmark() {}
 
-    private record Lineup(String work, Map<Contender, Application> applications, int rounds) {}
+    private record Lineup(String work, Map<Contender, Application> applications, int rounds) {
+
+        boolean hasJobs() {
+            return work.startsWith(JOBS);
+        }
+    }
 
     public static void run(Rig rig, Consumer<Row> rows) throws IOException {
         if (!rig.settings().includes(Contender.EMBEDDED)) {
@@ -30,6 +40,8 @@ public final class StartupBenchmark {
         }
         List<Lineup> lineups = lineups(rig, rows);
         Starts<Application, Start> starts = new Starts<>(application -> application::start);
+        // The first start creates the tables.
+        applications(lineups.stream().filter(Lineup::hasJobs).toList(), 0).forEach(starts::rehearse);
         for (int round = 0; round < rig.settings().rounds(); round++) {
             applications(lineups, round).forEach(starts::measure);
         }
@@ -39,6 +51,11 @@ public final class StartupBenchmark {
             if (lineup.work().equals(SLIM)) {
                 rows.accept(new Row("", "ms until ready", starts.figures(applications, Start::millisToReadiness)));
                 rows.accept(new Row("", "MiB", starts.figures(applications, Start::mebibytes)));
+            } else if (lineup.hasJobs()) {
+                rows.accept(new Row("", "CPU ms", starts.figures(applications, Start::cpuMillis)));
+                rows.accept(new Row("", "threads", starts.figures(applications, Start::threads)));
+                rows.accept(new Row("", "connections", starts.figures(applications, Start::connections)));
+                rows.accept(new Row("", "lines of log", starts.figures(applications, Start::lines)));
             }
         }
     }
@@ -59,7 +76,26 @@ public final class StartupBenchmark {
             Attempt.of(EXTRACTED, () -> new Lineup(EXTRACTED, extracted(slim), half))
                     .ifPresentOrElse(lineups::add, () -> rows.accept(Row.failed(EXTRACTED)));
         }
+        if (rig.settings().includes(JOBS, JOBS_OF_LIBRARY)) {
+            Attempt.of(JOBS, () -> withJobs(rig)).ifPresentOrElse(lineups::addAll, () -> rows.accept(Row.failed(JOBS)));
+        }
         return lineups;
+    }
+
+    private static List<Lineup> withJobs(Rig rig) throws IOException {
+        Postgres postgres = rig.own(new Postgres());
+        List<String> properties = new ArrayList<>(postgres.clusterProperties(postgres.newDatabase("start")));
+        properties.addAll(List.of("--spring.application.name=shop", "--inlay.defaults=3"));
+        Application plain = Application.built(rig, Contender.RAW, "jdbc").with(List.copyOf(properties));
+        Application inlay = Application.built(rig, Contender.EMBEDDED, "jobs").with(List.copyOf(properties));
+        properties.add("--db-scheduler");
+        int rounds = rig.settings().rounds();
+        return List.of(
+                new Lineup(JOBS, new EnumMap<>(Map.of(Contender.RAW, plain, Contender.EMBEDDED, inlay)), rounds),
+                new Lineup(
+                        JOBS_OF_LIBRARY,
+                        new EnumMap<>(Map.of(Contender.RAW, plain.with(properties), Contender.EMBEDDED, inlay)),
+                        rounds));
     }
 
     private static Map<Contender, Application> built(Rig rig, Application plain, String withStarter)

@@ -24,7 +24,8 @@ public record MemberReport(InlayRuntime runtime) {
 
     private ReportFields members(ClusterStatus cluster) {
         PeerAddress own = runtime.internalAddress();
-        Predicate<ClusterStatus.Member> isSelf = member -> own != null && own.equals(member.address());
+        Predicate<ClusterStatus.Member> isSelf =
+                member -> member.isSelf() || (own != null && own.equals(member.address()));
         List<ClusterStatus.Member> members = cluster.members().stream()
                 .sorted(Comparator.comparing((ClusterStatus.Member member) -> !isSelf.test(member))
                         .thenComparing(member -> member.app().appId())

@@ -3,18 +3,22 @@ package dev.inlay.spring.internal.report;
 import dev.inlay.InlayRuntime;
 import dev.inlay.actor.RawActorClient;
 import dev.inlay.actor.internal.RuntimeActors;
+import dev.inlay.app.AppChannel;
 import dev.inlay.cluster.ClusterStatus;
 import dev.inlay.component.Component;
 import dev.inlay.component.ComponentHandle;
 import dev.inlay.component.ComponentLookup;
+import dev.inlay.component.ComponentStatus;
 import dev.inlay.internal.actor.InternalActorTypes;
 import dev.inlay.job.internal.run.JobRegistry;
 import dev.inlay.pubsub.MessageBroker;
 import dev.inlay.pubsub.RawPublishClient;
 import dev.inlay.pubsub.Subscription;
 import dev.inlay.spring.InlayProperties;
+import dev.inlay.spring.StartProperties;
 import dev.inlay.spring.internal.workflow.WorkflowType;
 import dev.inlay.state.StateStore;
+import dev.inlay.workflow.internal.LazyWorkflows;
 import dev.inlay.workflow.internal.typed.BeanWorkflows;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -52,7 +56,10 @@ public final class StartupSummary implements ApplicationListener<AvailabilityCha
         }
         try {
             InlayRuntime runtime = beans.getBean(InlayRuntime.class);
-            List.of("Data: " + data(runtime), "Cluster: " + cluster(runtime), "Registered: " + registered(runtime))
+            List.of(
+                            "Data: " + data(runtime),
+                            "Cluster: " + cluster(runtime) + closedPort(runtime),
+                            "Registered: " + registered(runtime))
                     .forEach(LOG::info);
         } catch (RuntimeException e) {
             // A test may have replaced the runtime by a mock, and a summary is no reason to fail the start.
@@ -61,7 +68,8 @@ public final class StartupSummary implements ApplicationListener<AvailabilityCha
     }
 
     private static String data(InlayRuntime runtime) {
-        ComponentLookup components = runtime.api(() -> {}).components();
+        ComponentLookup components =
+                runtime.client(LazyWorkflows.class).context().components();
         List<String> places = Stream.concat(
                         components.all(StateStore.class).stream().map(store -> place("state", store)),
                         components.all(MessageBroker.class).stream().map(broker -> place("events", broker)))
@@ -73,7 +81,11 @@ public final class StartupSummary implements ApplicationListener<AvailabilityCha
         Component component = handle.ifReady();
         String address = component == null ? null : component.address();
         return content + " of '" + handle.context().name() + "' in "
-                + location(handle.context().type(), address) + (component == null ? " (not connected)" : "");
+                + location(handle.context().type(), address) + (component == null ? absence(handle) : "");
+    }
+
+    private static String absence(ComponentHandle<?> handle) {
+        return handle.status().state() == ComponentStatus.State.READY ? " (connects on first use)" : " (not connected)";
     }
 
     private static String location(String type, @Nullable String address) {
@@ -102,6 +114,20 @@ public final class StartupSummary implements ApplicationListener<AvailabilityCha
         return members.size()
                 + (members.size() == 1 ? " instance" : " instances")
                 + (members.isEmpty() ? "" : " (" + names(members) + ")");
+    }
+
+    /** Empty unless {@code inlay.start.port} is why other applications cannot call this one. */
+    private String closedPort(InlayRuntime runtime) {
+        InlayProperties properties = beans.getBean(InlayProperties.class);
+        if (runtime.internalAddress() != null
+                || properties.start().port() != StartProperties.Port.WHEN_NEEDED
+                || properties.cluster().role() == InlayProperties.Cluster.Role.CLIENT
+                || beans.getBeanProvider(AppChannel.class).getIfUnique() == null) {
+            return "";
+        }
+        return runtime.clusterStatus() == null
+                ? "; other applications cannot call this one (to open its port, set inlay.start.port=always)"
+                : "; no port is open until another application joins";
     }
 
     private String registered(InlayRuntime runtime) {

@@ -1,0 +1,58 @@
+package dev.inlay.cluster.internal;
+
+import dev.inlay.error.ErrorMessages;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.BooleanSupplier;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import reactor.core.publisher.Mono;
+
+/** Opens the port of a member that has started without one, as soon as other members may call it. The port then stays open. Thread-safe. */
+final class PortDemand {
+
+    private static final Logger LOG = LoggerFactory.getLogger(Cluster.class);
+
+    private final BooleanSupplier isNeeded;
+    private final AtomicBoolean hasFailed = new AtomicBoolean();
+    private volatile @Nullable Mono<Void> opening;
+    private volatile boolean isOpen;
+
+    PortDemand(BooleanSupplier isNeeded) {
+        this.isNeeded = isNeeded;
+    }
+
+    /**
+     * Allows the port to open.
+     *
+     * @param open may be subscribed to repeatedly and concurrently
+     * @return the outcome of the opening if the port is needed now; otherwise empty
+     */
+    Mono<Void> start(Mono<Void> open) {
+        return Mono.defer(() -> {
+            opening = open.doOnSuccess(done -> isOpen = true);
+            return openIfNeeded();
+        });
+    }
+
+    boolean isStarted() {
+        return opening != null;
+    }
+
+    /** Opens the port if it has become needed. Never fails, because the next check tries again. */
+    Mono<Void> check() {
+        return Mono.defer(this::openIfNeeded).onErrorResume(error -> {
+            if (!hasFailed.getAndSet(true)) {
+                LOG.warn(
+                        "Other members cannot call this one until a further attempt opens its port: {}",
+                        ErrorMessages.of(error));
+            }
+            return Mono.empty();
+        });
+    }
+
+    private Mono<Void> openIfNeeded() {
+        Mono<Void> open = opening;
+        return open == null || isOpen || !isNeeded.getAsBoolean() ? Mono.empty() : open;
+    }
+}

@@ -5,12 +5,14 @@ import dev.inlay.actor.RawActorClient;
 import dev.inlay.actor.internal.RuntimeActors;
 import dev.inlay.app.AppChannel;
 import dev.inlay.cluster.ClusterStatus;
+import dev.inlay.cluster.internal.PortlessAddress;
 import dev.inlay.component.Component;
 import dev.inlay.component.ComponentHandle;
 import dev.inlay.component.ComponentLookup;
 import dev.inlay.component.ComponentStatus;
 import dev.inlay.internal.actor.InternalActorTypes;
 import dev.inlay.job.internal.run.JobRegistry;
+import dev.inlay.peer.PeerAddress;
 import dev.inlay.pubsub.MessageBroker;
 import dev.inlay.pubsub.RawPublishClient;
 import dev.inlay.pubsub.Subscription;
@@ -109,11 +111,15 @@ public final class StartupSummary implements ApplicationListener<AvailabilityCha
                     : "none, so this instance runs all actors, workflows and jobs (for several instances, set inlay.cluster.store)";
         }
         List<String> members = cluster.members().stream()
-                .map(member -> member.app().appId() + (member.address() == null ? "" : " at " + member.address()))
+                .map(member -> member.app().appId() + port(member.address()))
                 .toList();
         return members.size()
                 + (members.size() == 1 ? " instance" : " instances")
                 + (members.isEmpty() ? "" : " (" + names(members) + ")");
+    }
+
+    private static String port(@Nullable PeerAddress address) {
+        return address == null || PortlessAddress.is(address) ? "" : " at " + address;
     }
 
     /** Empty unless {@code inlay.start.port} is why other applications cannot call this one. */

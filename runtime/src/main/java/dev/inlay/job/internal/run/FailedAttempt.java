@@ -23,9 +23,6 @@ record FailedAttempt(ActiveRun run, byte[] arguments, Throwable failure, JobPoli
     /** Without an answer, the scheduler looks for a follower when it records the result. */
     private static final Duration LOOKUP_TIMEOUT = Duration.ofSeconds(5);
 
-    /** Larger data go back to the scheduler only for a known follower. A result that is too large would repeat the attempt forever. */
-    private static final int MAX_PRECAUTION_BYTES = 1 << 20;
-
     /** Whether an error uses up an attempt. */
     static boolean counts(Throwable error) {
         return !(error instanceof OutcomeException || error instanceof UndeliveredException);
@@ -65,8 +62,7 @@ record FailedAttempt(ActiveRun run, byte[] arguments, Throwable failure, JobPoli
 
     private Outcome outcome(Outcome.@Nullable RetryDecision retry, Follower follower, boolean isDisplaced) {
         JobData data = run.job().data();
-        boolean mayBeDisplaced =
-                follower == Follower.NONE && run.canBeFollowed() && data.value().length <= MAX_PRECAUTION_BYTES;
+        boolean mayBeDisplaced = follower == Follower.NONE && run.canBeFollowed();
         Outcome.FailedTask task = isDisplaced || mayBeDisplaced ? new Outcome.FailedTask(data, isDisplaced) : null;
         boolean mayBeLast = retry == null || isLast(retry) || task != null;
         return new Outcome(

@@ -55,6 +55,9 @@ public final class ExtraFields {
     private static final int TASK_VALUE = 1022;
     private static final int TASK_FOLLOWED = 1023;
 
+    /** Larger data go back to the scheduler only for a known follower. A result that is too large would repeat the attempt forever. */
+    private static final int MAX_PRECAUTION_BYTES = 1 << 20;
+
     private static final Field TRUE = Field.newBuilder().addVarint(1).build();
     private static final UnknownFieldSet IS_LAST_ATTEMPT =
             UnknownFieldSet.newBuilder().addField(LAST_ATTEMPT, TRUE).build();
@@ -87,7 +90,7 @@ public final class ExtraFields {
             fields.addField(STACK_TRACE, text(outcome.stackTrace()));
         }
         Outcome.FailedTask task = outcome.task();
-        if (task != null) {
+        if (task != null && (task.isFollowed() || task.data().value().length <= MAX_PRECAUTION_BYTES)) {
             fields.addField(TASK_TYPE, text(task.data().type()));
             fields.addField(
                     TASK_VALUE,

@@ -47,7 +47,7 @@ final class ClusterMember implements Membership.Participant, MemberPlacement.Mem
     private final MemberAdmission admission;
     private final MemberMailbox mailbox;
     private final boolean isClient;
-    private final PortDemand portDemand = new PortDemand(this::needsPort);
+    private final PortDemand portDemand;
     private final ProcessName process = new ProcessName();
 
     /** It is read once, because each change of a description has to be announced. */
@@ -96,6 +96,7 @@ final class ClusterMember implements Membership.Participant, MemberPlacement.Mem
         this.admission = new MemberAdmission(id, membership, lease.plus(EVICTION_DELAY), time);
         this.mailbox = new MemberMailbox(this.app, membership, probes, time);
         this.isClient = isClient;
+        this.portDemand = new PortDemand(this::needsPort, time);
     }
 
     Placement placement() {

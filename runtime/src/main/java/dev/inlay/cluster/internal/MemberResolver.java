@@ -102,7 +102,7 @@ final class MemberResolver implements NameResolver {
             }
             List<PeerAddress> ports =
                     all.stream().filter(address -> !PortlessAddress.is(address)).toList();
-            if (ports.isEmpty() && !all.isEmpty()) {
+            if (ports.isEmpty()) {
                 throw InlayException.of(
                         InvokeError.FAILED, appId, PortlessAddress.explain(appId, "service invocation"));
             }

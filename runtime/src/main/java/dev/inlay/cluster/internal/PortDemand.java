@@ -1,6 +1,8 @@
 package dev.inlay.cluster.internal;
 
 import dev.inlay.error.ErrorMessages;
+import dev.inlay.time.TimeSource;
+import java.time.Duration;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
@@ -13,19 +15,24 @@ final class PortDemand {
 
     private static final Logger LOG = LoggerFactory.getLogger(Cluster.class);
 
+    private static final Duration RETRY_DELAY = Duration.ofSeconds(1);
+
     private final BooleanSupplier isNeeded;
+    private final TimeSource time;
+    private final AtomicBoolean isRetryScheduled = new AtomicBoolean();
     private final AtomicBoolean hasFailed = new AtomicBoolean();
     private volatile @Nullable Mono<Void> opening;
     private volatile boolean isOpen;
 
-    PortDemand(BooleanSupplier isNeeded) {
+    PortDemand(BooleanSupplier isNeeded, TimeSource time) {
         this.isNeeded = isNeeded;
+        this.time = time;
     }
 
     /**
      * Allows the port to open.
      *
-     * @param open may be subscribed to repeatedly and concurrently
+     * @param open may be subscribed to repeatedly and concurrently. Must complete after a shutdown, which ends the retries
      * @return the outcome of the opening if the port is needed now; otherwise empty
      */
     Mono<Void> start(Mono<Void> open) {
@@ -39,7 +46,7 @@ final class PortDemand {
         return opening != null;
     }
 
-    /** Opens the port if it has become needed. Never fails, because the next check tries again. */
+    /** Opens the port if it has become needed. Never fails, because further attempts follow. */
     Mono<Void> check() {
         return Mono.defer(this::openIfNeeded).onErrorResume(error -> {
             if (!hasFailed.getAndSet(true)) {
@@ -47,8 +54,19 @@ final class PortDemand {
                         "Other members cannot call this one until a further attempt opens its port: {}",
                         ErrorMessages.of(error));
             }
+            scheduleRetry();
             return Mono.empty();
         });
+    }
+
+    /** The member checks only when the member list changes, which may not happen for days. */
+    private void scheduleRetry() {
+        if (isRetryScheduled.compareAndSet(false, true)) {
+            Mono.delay(RETRY_DELAY, time.detachedScheduler())
+                    .doOnNext(due -> isRetryScheduled.set(false))
+                    .then(check())
+                    .subscribe();
+        }
     }
 
     private Mono<Void> openIfNeeded() {

@@ -4,6 +4,9 @@ import static dev.inlay.testkit.component.Calls.await;
 import static dev.inlay.testkit.component.Calls.failureOf;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.inlay.cluster.internal.ClusterStore;
+import dev.inlay.cluster.internal.mailbox.MailboxStore;
+import dev.inlay.component.postgres.PostgresClusterStoreFactory;
 import dev.inlay.pubsub.BrokerMessage;
 import dev.inlay.pubsub.MessageBroker;
 import dev.inlay.pubsub.MessageBroker.MessageHandler;
@@ -26,6 +29,8 @@ import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
+import java.util.Random;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.stream.IntStream;
@@ -43,7 +48,10 @@ import reactor.core.publisher.Flux;
 import reactor.core.publisher.Mono;
 import reactor.core.publisher.Sinks;
 
-/** {@code pubsub.postgresql} with a standby that is promoted, and behind PgBouncer. The kit has the address that moves. */
+/**
+ * {@code pubsub.postgresql} with a standby that is promoted, and behind PgBouncer, and the mailbox of a cluster beside a standby. The kit has
+ * the address that moves.
+ */
 class PostgresFailoverTests {
 
     private static final String TOPIC = "orders";
@@ -248,6 +256,78 @@ class PostgresFailoverTests {
                         + "&sslcertmode=allow&hostaddr=127.0.0.1&connect_timeout=0&pool_max_conns=3&min_read_buffer_size=8192";
 
         publish(open(manifest(host(servers.primaryPort()), parameters)), "1");
+    }
+
+    @Test
+    void the_mailbox_is_not_truncated_while_a_standby_protects_a_dump() throws Exception {
+        servers.ensureStandby();
+        MailboxStore mailbox = mailboxOfAnOrdinaryUser();
+        servers.awaitReplication();
+        configureStandby("on", "0");
+        resources.push(() -> configureStandby("off", "default"));
+        Statement dump = beginSnapshot(servers.standbyPort());
+        dump.execute("lock table inlay_cluster_mailbox in access share mode");
+        beginSnapshot(servers.primaryPort());
+        fillWithDeadRows(mailbox);
+
+        await(mailbox.compact());
+
+        // A commit that is flushed, so that the standby has replayed all locks before it.
+        servers.execute(database, "create table later ()");
+        servers.awaitReplication();
+        assertThat(dump.execute("select 1")).isTrue();
+
+        configureStandby("off", "default");
+        dump.execute("commit");
+        await(mailbox.compact());
+        assertThat(Long.parseLong(servers.execute(database, "select pg_total_relation_size('inlay_cluster_mailbox')")))
+                .isLessThan(1 << 20);
+    }
+
+    /** Such a user sees only some columns of the sessions of others. */
+    private MailboxStore mailboxOfAnOrdinaryUser() throws SQLException {
+        servers.execute(database, "create role clerk login; grant create on schema public to clerk");
+        ClusterStore store = TestManifest.of(new PostgresClusterStoreFactory())
+                .with("connectionString", "postgres://clerk@" + host(servers.primaryPort()) + "/" + database)
+                .create(ClusterStore.class);
+        resources.push(() -> await(store.close()));
+        MailboxStore mailbox = Objects.requireNonNull(store.mailbox());
+        await(mailbox.createTable());
+        return mailbox;
+    }
+
+    private void configureStandby(String feedback, String maxDelay) throws SQLException {
+        try (Connection connection = connect(servers.standbyPort());
+                Statement statement = connection.createStatement()) {
+            statement.execute("alter system set hot_standby_feedback = " + feedback);
+            statement.execute("alter system set max_standby_streaming_delay = " + maxDelay);
+            statement.execute("select pg_reload_conf()");
+        }
+        eventually(() -> assertThat(servers.execute(database, "select count(backend_xmin) from pg_stat_replication"))
+                .isEqualTo(feedback.equals("on") ? "1" : "0"));
+    }
+
+    private Connection connect(int port) throws SQLException {
+        return DriverManager.getConnection(PostgresPair.jdbcUrl(host(port), database));
+    }
+
+    private Statement beginSnapshot(int port) throws SQLException {
+        Connection connection = connect(port);
+        resources.push(connection);
+        Statement statement = connection.createStatement();
+        statement.execute("begin isolation level repeatable read; select 1");
+        return statement;
+    }
+
+    /** 10 MB in 200 transactions. */
+    private static void fillWithDeadRows(MailboxStore mailbox) {
+        byte[] frames = new byte[100_000];
+        new Random(Long.getLong("inlay.seed", 1)).nextBytes(frames);
+        for (int sequence = 1; sequence <= 100; sequence++) {
+            MailboxStore.Key key = new MailboxStore.Key("bob", "ann", sequence);
+            await(mailbox.insert(List.of(new MailboxStore.Row(key, frames))));
+            await(mailbox.delete(List.of(key)));
+        }
     }
 
     private static String host(int port) {

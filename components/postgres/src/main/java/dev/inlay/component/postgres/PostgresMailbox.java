@@ -13,8 +13,9 @@ import java.util.function.Function;
 record PostgresMailbox(String table) implements MailboxStatements {
 
     /**
-     * Replaces the table's files by new ones with its few live rows, which frees dead rows that an old snapshot keeps from vacuum. Only for
-     * a snapshot on this server: a standby would cancel a dump for the lock. A dump on this server holds a lock itself, so nothing happens.
+     * Replaces the table's files by new ones with its few live rows, which frees dead rows that an old snapshot keeps from vacuum. A dump on
+     * this server holds a lock itself, so nothing happens. A standby would cancel a dump to replay the lock, even that of an unlogged table.
+     * So no lock is taken while a standby protects its queries with {@code hot_standby_feedback}, directly or through a slot.
      */
     private static final String COMPACT = """
             do $$
@@ -24,6 +25,8 @@ record PostgresMailbox(String table) implements MailboxStatements {
               if pg_total_relation_size('%1$s') < %2$d or not has_table_privilege('%1$s', 'truncate') or not exists (
                 select from pg_stat_activity
                 where datname = current_database() and usesysid is not null and greatest(age(backend_xmin), age(backend_xid)) > 100)
+                or exists (select from pg_stat_replication where backend_xmin is not null)
+                or exists (select from pg_replication_slots where xmin is not null)
               then
                 return;
               end if;

@@ -6,6 +6,7 @@ import dev.inlay.component.AppIdentity;
 import dev.inlay.error.ActorError;
 import dev.inlay.error.ErrorMessages;
 import dev.inlay.error.InlayException;
+import dev.inlay.internal.concurrent.LazyRetry;
 import dev.inlay.internal.schedule.UndeliveredException;
 import dev.inlay.message.InvokeRequest;
 import dev.inlay.message.InvokeResponse;
@@ -252,15 +253,8 @@ final class ActorRouter implements IncomingActorCalls, RuntimeActorCalls {
         Policy policy = policies.forActor(actor.type(), actor.id());
         Mono<T> call = policy != Policy.none() || policies.forActiveActor(actor.type()) != Policy.none()
                 ? policy.run(attempt)
-                : Mono.defer(attempt).onErrorResume(error -> retry(attempt, error));
+                : LazyRetry.of(Mono.defer(attempt), Retry.from(this::builtInRetries));
         return time.track(() -> "a call of the actor '" + actor + "'", call);
-    }
-
-    /** Most calls succeed at once, so the costly operator for retries is added after the first failure, which it gets again. */
-    private <T> Mono<T> retry(Supplier<Mono<T>> attempt, Throwable firstFailure) {
-        AtomicBoolean isFirst = new AtomicBoolean(true);
-        return Mono.defer(() -> isFirst.getAndSet(false) ? Mono.<T>error(firstFailure) : attempt.get())
-                .retryWhen(Retry.from(this::builtInRetries));
     }
 
     static boolean isActivationLost(Throwable error) {

@@ -1,6 +1,7 @@
 package dev.inlay.workflow.internal;
 
 import dev.inlay.actor.internal.Repetitions;
+import dev.inlay.internal.concurrent.LazyRetry;
 import dev.inlay.internal.delivery.Backoff;
 import dev.inlay.protocol.internal.workflow.WorkflowMetadata;
 import dev.inlay.time.TimeSource;
@@ -40,8 +41,11 @@ record ClientRetries(Messenger messenger, StatusWatchers watchers, TimeSource ti
     private <T> Mono<T> retried(Mono<T> call, Duration hostWait, String withoutHost) {
         return Mono.defer(() -> {
             long start = time.nanoTime();
-            Mono<T> retried = call.retryWhen(messenger.untilAnswered(error ->
-                    time.since(start).compareTo(Messenger.hasNoHost(error) ? hostWait : Workflows.MAX_WAIT) < 0));
+            Mono<T> retried = LazyRetry.of(
+                    call,
+                    messenger.untilAnswered(error ->
+                            time.since(start).compareTo(Messenger.hasNoHost(error) ? hostWait : Workflows.MAX_WAIT)
+                                    < 0));
             return Mono.firstWithSignal(retried, failureAfterClose())
                     .onErrorMap(Messenger::hasNoHost, error -> Refusal.RETRY.exception(withoutHost, error));
         });

@@ -47,6 +47,7 @@ final class InstanceStore {
     private final AtomicInteger writes = new AtomicInteger();
 
     private volatile boolean comparesMetadata;
+    private volatile int maxChanges;
     private volatile @Nullable StateValue metadata;
     private volatile @Nullable StateValue fence;
 
@@ -63,12 +64,17 @@ final class InstanceStore {
 
     /** Afterwards no earlier activation can continue the workflow. */
     Mono<Instance> load() {
-        return state.canCompare(StateLayout.METADATA).flatMap(canCompare -> {
-            comparesMetadata = canCompare;
-            return canCompare
-                    ? peek.apply(List.of(FENCE, StateLayout.METADATA)).flatMap(this::loadAndClaim)
-                    : read(id, history, state::read, null, value -> metadata = value);
-        });
+        return state.maxChanges()
+                .flatMap(limit -> {
+                    maxChanges = limit;
+                    return state.canCompare(StateLayout.METADATA);
+                })
+                .flatMap(canCompare -> {
+                    comparesMetadata = canCompare;
+                    return canCompare
+                            ? peek.apply(List.of(FENCE, StateLayout.METADATA)).flatMap(this::loadAndClaim)
+                            : read(id, history, state::read, null, value -> metadata = value);
+                });
     }
 
     private Mono<Instance> loadAndClaim(Map<String, StoredValue> found) {
@@ -172,12 +178,11 @@ final class InstanceStore {
     private Mono<Void> write(StateLayout.Writes writes) {
         List<StateChange> all = writes.all();
         // One change is left for the metadata.
-        return state.maxChanges()
-                .flatMap(limit -> all.size() < limit
-                        ? transact(all, writes.metadata(), false)
-                        : inParts(writes.hidden(), limit - 1)
-                                .then(Mono.defer(() -> transact(writes.atomic(), writes.metadata(), false)))
-                                .then(inParts(writes.obsolete(), limit - 1)));
+        return all.size() < maxChanges
+                ? Mono.defer(() -> transact(all, writes.metadata(), false))
+                : inParts(writes.hidden(), maxChanges - 1)
+                        .then(Mono.defer(() -> transact(writes.atomic(), writes.metadata(), false)))
+                        .then(inParts(writes.obsolete(), maxChanges - 1));
     }
 
     private Mono<Void> inParts(List<StateChange> changes, int limit) {

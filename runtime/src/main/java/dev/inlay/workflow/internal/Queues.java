@@ -2,6 +2,7 @@ package dev.inlay.workflow.internal;
 
 import com.google.protobuf.Message;
 import dev.inlay.actor.ActorKey;
+import dev.inlay.internal.concurrent.LazyRetry;
 import dev.inlay.message.InvokeResponse;
 import dev.inlay.message.MessageHeaders;
 import dev.inlay.protocol.internal.workflow.QueueRequest;
@@ -72,7 +73,8 @@ public final class Queues {
     }
 
     /** Null unless this instance has the class of the workflow, and that has a queue. */
-    @Nullable QueueRoute routeOf(Run run) {
+    @Nullable
+    QueueRoute routeOf(Run run) {
         return routes.apply(run);
     }
 
@@ -118,8 +120,8 @@ public final class Queues {
     <T> Mono<T> retried(Mono<T> call) {
         return Mono.defer(() -> {
             long start = time.nanoTime();
-            return call.retryWhen(
-                    messenger.untilAnswered(error -> time.since(start).compareTo(Workflows.MAX_WAIT) < 0));
+            return LazyRetry.of(
+                    call, messenger.untilAnswered(error -> time.since(start).compareTo(Workflows.MAX_WAIT) < 0));
         });
     }
 

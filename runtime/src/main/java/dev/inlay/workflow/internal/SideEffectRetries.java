@@ -1,6 +1,7 @@
 package dev.inlay.workflow.internal;
 
 import dev.inlay.error.ErrorMessages;
+import dev.inlay.internal.concurrent.LazyRetry;
 import dev.inlay.internal.concurrent.Limiter;
 import dev.inlay.internal.concurrent.QueueLimit;
 import dev.inlay.internal.delivery.Backoff;
@@ -129,12 +130,12 @@ final class SideEffectRetries {
     /** @param isWanted is asked after each failure, and before the next attempt */
     private <T> Mono<T> retried(Mono<T> work, SideEffect sideEffect, BooleanSupplier isWanted) {
         AtomicInteger failures = new AtomicInteger();
-        return work.doOnError(error -> {
-                    if (isWanted.getAsBoolean() && failures.incrementAndGet() >= ATTEMPTS_UNTIL_WARNING) {
-                        report(sideEffect, error);
-                    }
-                })
-                .retryWhen(BackoffRetry.of(BACKOFF, error -> isWanted.getAsBoolean(), time))
+        Mono<T> reported = work.doOnError(error -> {
+            if (isWanted.getAsBoolean() && failures.incrementAndGet() >= ATTEMPTS_UNTIL_WARNING) {
+                report(sideEffect, error);
+            }
+        });
+        return LazyRetry.of(reported, BackoffRetry.of(BACKOFF, error -> isWanted.getAsBoolean(), time))
                 .doOnSuccess(result -> {
                     if (failures.get() >= ATTEMPTS_UNTIL_WARNING) {
                         stuck.clear(sideEffect.run().instanceId(), StuckReason.DELIVERY);

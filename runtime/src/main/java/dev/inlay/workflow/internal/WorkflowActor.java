@@ -112,7 +112,8 @@ final class WorkflowActor {
     }
 
     /** As of the last commit; null if it is not known, or if the workflow does not exist. */
-    @Nullable WorkflowMetadata status() {
+    @Nullable
+    WorkflowMetadata status() {
         return status;
     }
 
@@ -148,14 +149,19 @@ final class WorkflowActor {
         } else if (command instanceof Command.Load) {
             await(store.load().map(loaded -> new Input.Loaded(loaded, indexRow.isIndexed())));
         } else if (command instanceof Command.OfStore call) {
-            await(callStore(call, instance).thenReturn(Signal.STORE_SUCCEEDED));
+            await(callStore(call, instance), () -> {
+                if (call instanceof Command.Write write && !write.isCopy()) {
+                    serial.execute(() -> parts.observer().committed(instance, write.commit()));
+                }
+                submit(Signal.STORE_SUCCEEDED);
+            });
         } else if (command instanceof Command.CreateReminder create) {
             Duration delay = Duration.between(time.now(), create.due());
             // A workflow with pending work must not look idle until its reminder is due.
             store.state()
                     .expectCallAt(time.nanoTime()
                             + delay.minus(RecoveryReminder.DELAY).toNanos());
-            await(parts.reminders().create(id, create.name(), create.due()).thenReturn(Signal.REMINDER_CREATED));
+            await(parts.reminders().create(id, create.name(), create.due()), () -> submit(Signal.REMINDER_CREATED));
         } else if (command instanceof Command.DeleteReminder delete) {
             deleteReminder(delete.name()).subscribe();
         } else if (command instanceof Command.CountCrash count) {
@@ -218,11 +224,7 @@ final class WorkflowActor {
 
     private Mono<Void> callStore(Command.OfStore call, Instance instance) {
         if (call instanceof Command.Write write) {
-            Mono<Void> written = store.write(instance, write.commit());
-            return write.isCopy()
-                    ? written
-                    : written.doOnSuccess(
-                            done -> serial.execute(() -> parts.observer().committed(instance, write.commit())));
+            return store.write(instance, write.commit());
         } else if (call instanceof Command.Fence fence) {
             return store.checkFence(fence.stopsCreation());
         } else if (call instanceof Command.Verify verify) {
@@ -247,6 +249,10 @@ final class WorkflowActor {
 
     private void await(Mono<Input> outcome) {
         outcome.subscribe(this::submit, error -> serial.execute(() -> fail(error)));
+    }
+
+    private void await(Mono<Void> call, Runnable onSuccess) {
+        call.subscribe(null, error -> serial.execute(() -> fail(error)), onSuccess);
     }
 
     private void await(Step step, Mono<Input> outcome) {

@@ -228,7 +228,7 @@ public final class Workflows implements WorkflowOperations {
 
     @Override
     public Mono<WorkflowMetadata> await(String instanceId, Predicate<WorkflowMetadata> condition) {
-        return statuses(instanceId, retries.polled(status(instanceId)))
+        return statuses(instanceId, retries.polled(status(instanceId)), condition)
                 .filter(condition)
                 .next();
     }
@@ -236,7 +236,7 @@ public final class Workflows implements WorkflowOperations {
     @Override
     public Mono<WorkflowMetadata> awaitUnlessPurged(String instanceId, Predicate<WorkflowMetadata> condition) {
         return ClientRetries.firstUnlessPurged(
-                status(instanceId), poll -> statuses(instanceId, retries.polled(poll)), condition);
+                status(instanceId), poll -> statuses(instanceId, retries.polled(poll), condition), condition);
     }
 
     /**
@@ -256,7 +256,9 @@ public final class Workflows implements WorkflowOperations {
     Mono<WorkflowMetadata> localEndOrStatus(String instanceId) {
         Mono<WorkflowMetadata> status = status(instanceId);
         return ClientRetries.firstUnlessPurged(
-                        status, poll -> Flux.merge(watchers.watch(instanceId), poll), Workflows::hasEnded)
+                        status,
+                        poll -> Flux.merge(watchers.watch(instanceId, Workflows::hasEnded), poll),
+                        Workflows::hasEnded)
                 .timeout(END_WAIT, status, time.scheduler());
     }
 
@@ -266,21 +268,23 @@ public final class Workflows implements WorkflowOperations {
                 actors.isHere(types.workflow(instanceId)) ? Mono.empty() : Mono.delay(FOLLOW_DELAY, time.scheduler()));
         return ClientRetries.firstUnlessPurged(
                 status(instanceId),
-                poll -> statuses(instanceId, firstPoll.thenMany(retries.polled(poll))),
+                poll -> statuses(instanceId, firstPoll.thenMany(retries.polled(poll)), Workflows::hasEnded),
                 Workflows::hasEnded);
     }
 
-    private Flux<WorkflowMetadata> statuses(String instanceId, Flux<WorkflowMetadata> polls) {
+    /** @param isWanted the statuses that it rejects may be left out */
+    private Flux<WorkflowMetadata> statuses(
+            String instanceId, Flux<WorkflowMetadata> polls, Predicate<WorkflowMetadata> isWanted) {
         Flux<WorkflowMetadata> followed = Flux.defer(() -> actors.isHere(types.workflow(instanceId))
                 ? messenger.statuses("", instanceId).delaySubscription(FOLLOW_DELAY, time.scheduler())
                 : messenger.statuses("", instanceId));
-        return Flux.merge(watchers.watch(instanceId), polls, followed, retries.failureAfterClose());
+        return Flux.merge(watchers.watch(instanceId, isWanted), polls, followed, retries.failureAfterClose());
     }
 
     /** For a workflow in this instance. Fails when the engine closes, because the internal port would wait for the stream. */
     Flux<WorkflowMetadata> localStatuses(String instanceId) {
         return Flux.merge(
-                watchers.watch(instanceId),
+                watchers.watch(instanceId, any -> true),
                 retries.polled(status(instanceId)),
                 watchers.closed().then(Mono.error(Refusal.RETRY::exception)));
     }

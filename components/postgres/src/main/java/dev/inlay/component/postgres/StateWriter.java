@@ -1,5 +1,6 @@
 package dev.inlay.component.postgres;
 
+import dev.inlay.internal.concurrent.LazyRetry;
 import dev.inlay.internal.sql.Row;
 import dev.inlay.internal.sql.Sql;
 import dev.inlay.state.EtagMismatchException;
@@ -96,7 +97,7 @@ final class StateWriter {
         } else {
             write = sql.query(statements.change, failedCheck, set.parameters());
         }
-        return write.retryWhen(ON_COLLISION);
+        return LazyRetry.of(write, ON_COLLISION);
     }
 
     /**

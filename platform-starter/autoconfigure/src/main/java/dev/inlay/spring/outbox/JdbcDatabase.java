@@ -1,6 +1,7 @@
 package dev.inlay.spring.outbox;
 
 import dev.inlay.annotation.InternalApi;
+import dev.inlay.internal.concurrent.LazyRetry;
 import dev.inlay.internal.sql.Database;
 import dev.inlay.internal.sql.Row;
 import dev.inlay.internal.sql.WorkQueue;
@@ -216,8 +217,9 @@ public final class JdbcDatabase implements SqlDatabase, AutoCloseable {
 
     @Override
     public Mono<Long> update(String statement, Map<String, ?> values) {
-        return queue.run(sizeOf(statement, values), updates.update(statement, values))
-                .retryWhen(Retry.max(READ_ONLY_RETRIES)
+        return LazyRetry.of(
+                queue.run(sizeOf(statement, values), updates.update(statement, values)),
+                Retry.max(READ_ONLY_RETRIES)
                         .filter(JdbcDatabase::isReadOnly)
                         .onRetryExhaustedThrow((retry, last) -> last.failure()));
     }

@@ -223,20 +223,22 @@ public final class ActivityRunner {
         if (transactions == null) {
             return result;
         }
+        // An aborted attempt is repeated under its own task id, which must still be able to commit.
+        return result.onErrorResume(
+                ActivityRunner::isAttempt, failure -> committedResult(activity, target, attempt, transactions)
+                        .switchIfEmpty(Mono.error(failure)));
+    }
+
+    /** A failed attempt may have committed, or still commit, after a timeout or a lost connection. Until that is known, it has no outcome. */
+    private Mono<String> committedResult(Activity activity, Target target, Attempt attempt, ExactlyOnce transactions) {
         Mono<String> abandon =
                 transactions.abandon(attempt.idempotencyKey(), activity.task().getEventId());
-        // The attempt may have committed, or still commit, after a timeout or a lost connection. Until that is known,
-        // it has no outcome.
-        Mono<String> committed = (transactions.blocks()
-                        ? onThread(abandon)
-                        : leavingThread(ApplicationCode.run(abandon)))
+        return (transactions.blocks() ? onThread(abandon) : leavingThread(ApplicationCode.run(abandon)))
                 .retryWhen(Retry.backoff(Long.MAX_VALUE, Duration.ofMillis(200))
                         .maxBackoff(Duration.ofSeconds(10))
                         .scheduler(time.scheduler())
                         .filter(error -> !isClosed)
                         .doBeforeRetry(retry -> logUnknownOutcome(attempt, target, retry)));
-        // An aborted attempt is repeated under its own task id, which must still be able to commit.
-        return result.onErrorResume(ActivityRunner::isAttempt, failure -> committed.switchIfEmpty(Mono.error(failure)));
     }
 
     private static void logUnknownOutcome(Attempt attempt, Target target, Retry.RetrySignal retry) {

@@ -7,7 +7,6 @@ import dev.inlay.cluster.internal.mailbox.Mailbox;
 import dev.inlay.cluster.internal.mailbox.MailboxStore;
 import dev.inlay.component.AppIdentity;
 import dev.inlay.component.ComponentHandle;
-import dev.inlay.error.ErrorMessages;
 import dev.inlay.internal.contract.ContractMembers;
 import dev.inlay.message.RandomIds;
 import dev.inlay.peer.IncomingActorCalls;
@@ -39,6 +38,7 @@ public final class Cluster {
     private final String id = RandomIds.uuid();
     private final AppIdentity app;
     private final ClusterSettings settings;
+    private final TimeSource time;
     private final ComponentHandle<ClusterStore> store;
     private final ClusterIdentity identity;
     private final ClusterMember member;
@@ -59,6 +59,7 @@ public final class Cluster {
             TimeSource time) {
         this.app = new AppIdentity(app.appId(), app.namespaceOrDefault());
         this.settings = settings;
+        this.time = time.uncontrolled();
         this.store = store;
         // Leases and certificates end by clocks that a test does not control.
         this.identity = ClusterIdentity.of(app, trustDomain, settings.keys(), time.uncontrolled());
@@ -80,7 +81,6 @@ public final class Cluster {
                         .then(member.join(ready)));
     }
 
-    /** A member that has chosen the network needs no table: it uses the mailbox only with members that have made sure of one. */
     private Mono<Void> enableMailbox(ClusterStore ready) {
         MailboxStore table = ready.mailbox();
         Function<MailboxStore, Mailbox.Settings> ofTable = mailboxSettings;
@@ -91,16 +91,8 @@ public final class Cluster {
                             "calls through the database need PostgreSQL or MySQL as the store of the cluster"))
                     : Mono.empty();
         }
-        Mono<Calls> possible = calls == Calls.NETWORK
-                ? Mono.just(calls)
-                : table.createTable().thenReturn(calls).onErrorResume(error -> calls == Calls.AUTO, error -> {
-                    LOG.warn(
-                            "Instances that cannot connect to each other cannot use the database instead, because the mailbox table is"
-                                    + " missing (cure: run Inlay's migration, or set inlay.cluster.calls=network): {}",
-                            ErrorMessages.of(error));
-                    return Mono.just(Calls.NETWORK);
-                });
-        return possible.doOnNext(chosen -> member.mailbox().enable(chosen, () -> ofTable.apply(table)))
+        return MailboxSetup.possibleCalls(calls, Mono.defer(table::createTable), time)
+                .doOnNext(chosen -> member.mailbox().enable(chosen, () -> ofTable.apply(table)))
                 .then();
     }
 

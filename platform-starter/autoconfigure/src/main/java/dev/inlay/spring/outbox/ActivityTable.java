@@ -1,6 +1,7 @@
 package dev.inlay.spring.outbox;
 
 import dev.inlay.internal.format.NewerFormatException;
+import dev.inlay.internal.sql.SqlProduct;
 import dev.inlay.time.TimeSource;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
@@ -32,6 +33,20 @@ final class ActivityTable implements DatabaseService {
             "CREATE INDEX {name}_age ON {table} (app, changed_at)");
 
     private static final String OF_CALL = " WHERE app = :app AND id = :id";
+
+    private static final String CLAIM = "INSERT INTO " + NAME
+            + " (app, id, task, done, result, changed_at) VALUES (:app, :id, :task, 0, :result, :now)";
+
+    private static final String STORE = "UPDATE " + NAME + " SET done = 1, result = :result, changed_at = :now"
+            + OF_CALL + " AND done = 0 AND task = :task";
+
+    /**
+     * {@link #STORE} for PostgreSQL. Until its statistics have the application, its planner takes the index of the ages for an update, and so
+     * reads all rows of the application. A conflict is always found by the primary key. If there is none, the new row is not done.
+     */
+    private static final String STORE_BY_PRIMARY_KEY = CLAIM
+            + " ON CONFLICT (app, id) DO UPDATE SET done = 1, result = excluded.result, changed_at = excluded.changed_at WHERE "
+            + NAME + ".done = 0 AND " + NAME + ".task = excluded.task RETURNING done";
 
     /** What the row of a call says. */
     private record Outcome(boolean isDone, long task, String result) {}
@@ -87,11 +102,9 @@ final class ActivityTable implements DatabaseService {
     private Mono<Boolean> claim(String key, int taskId) {
         return Mono.defer(() -> {
             Map<String, Object> values = values(key, taskId, "");
-            String insert = "INSERT INTO " + NAME
-                    + " (app, id, task, done, result, changed_at) VALUES (:app, :id, :task, 0, :result, :now)";
             String update = "UPDATE " + NAME + " SET task = :task, changed_at = :now" + OF_CALL
                     + " AND done = 0 AND task < :task";
-            return schema.insertIfAbsent(insert, values)
+            return schema.insertIfAbsent(CLAIM, values)
                     .flatMap(isNew -> isNew
                             ? Mono.just(true)
                             : database.updateInTransaction(update, values).map(rows -> rows > 0));
@@ -102,12 +115,14 @@ final class ActivityTable implements DatabaseService {
      * Also without a result, because it shows that the transaction is intact. The code may have caught the error with which the database has
      * ended it: PostgreSQL then answers a commit with a silent rollback, and MySQL begins another transaction.
      */
-    private Mono<Long> store(String key, int taskId, String result) {
-        return database.updateInTransaction(
-                        "UPDATE " + NAME + " SET done = 1, result = :result, changed_at = :now" + OF_CALL
-                                + " AND done = 0 AND task = :task",
-                        values(key, taskId, result))
-                .filter(rows -> rows > 0)
+    private Mono<Boolean> store(String key, int taskId, String result) {
+        Map<String, Object> values = values(key, taskId, result);
+        return database.product()
+                .flatMap(product -> SqlProduct.POSTGRESQL.hasName(product)
+                        ? CallerTransaction.query(database, STORE_BY_PRIMARY_KEY, values, row -> row.number("done"))
+                                .map(found -> found.contains(1L))
+                        : database.updateInTransaction(STORE, values).map(rows -> rows > 0))
+                .filter(isStored -> isStored)
                 .switchIfEmpty(
                         Mono.error(
                                 () -> new IllegalStateException(

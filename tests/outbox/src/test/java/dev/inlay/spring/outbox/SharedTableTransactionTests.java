@@ -1,6 +1,7 @@
 package dev.inlay.spring.outbox;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.example.runs.Instance;
 import com.example.runs.Server;
@@ -9,6 +10,7 @@ import dev.inlay.message.MessageHeaders;
 import dev.inlay.pubsub.BrokerMessage;
 import dev.inlay.pubsub.PublishRequest;
 import dev.inlay.time.TimeSource;
+import java.sql.Connection;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -22,6 +24,7 @@ import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -284,5 +287,37 @@ class SharedTableTransactionTests {
         assertThat(next(Map.of(ids.get(1), "a ")))
                 .extracting(StoredEvent::key)
                 .containsExactly("a  ", "A", "á", "😀", "😁");
+    }
+
+    @Test
+    void anActivityReadsNoRowsOfOthersInATableWithoutStatistics() {
+        open(Server.POSTGRESQL);
+        sql.execute("ALTER TABLE inlay_activities SET (autovacuum_enabled = false)");
+        sql.update(
+                "INSERT INTO inlay_activities SELECT 'shop', md5(n::text), 1, 1, '', 9e15 FROM generate_series(1, 100) n");
+        String rowsRead =
+                "SELECT seq_tup_read + idx_tup_fetch FROM pg_stat_xact_user_tables WHERE relname = 'inlay_activities'";
+
+        transactions.executeWithoutResult(status -> {
+            long before = sql.queryForObject(rowsRead, Long.class);
+            assertThat(run(activities.run("call", 1, Mono.just("7")))).isEqualTo("7");
+            assertThat(sql.queryForObject(rowsRead, Long.class) - before).isLessThan(5);
+        });
+
+        assertThat(run(activities.committed("call"))).isEqualTo("7");
+    }
+
+    @ParameterizedTest
+    @EnumSource
+    void anActivityWhoseTransactionWasRolledBackWhileItRanStoresNoResult(Server server) {
+        open(server);
+        Mono<String> code = Mono.fromSupplier(() -> sql.execute((Connection connection) -> {
+            connection.rollback();
+            return "7";
+        }));
+
+        assertThatThrownBy(() -> commit(activities.run("call", 1, code)))
+                .hasMessageContaining("rolled back while it ran");
+        assertThat(sql.queryForList("SELECT id FROM inlay_activities")).isEmpty();
     }
 }

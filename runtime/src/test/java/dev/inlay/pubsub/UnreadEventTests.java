@@ -199,7 +199,10 @@ class UnreadEventTests extends PubsubFixture implements RuleDirectory {
     }
 
     private Mono<Void> delivery(String data) {
-        await().atMost(LIMIT).until(() -> !handlers.isEmpty());
+        // Even a wait for a true condition takes a poll interval, and some tests make a thousand deliveries.
+        if (handlers.isEmpty()) {
+            await().atMost(LIMIT).until(() -> !handlers.isEmpty());
+        }
         return handlers.get(0).handle(message(data));
     }
 

@@ -32,6 +32,7 @@ import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
 import org.springframework.boot.builder.SpringApplicationBuilder;
 import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.annotation.Configuration;
+import reactor.core.publisher.Flux;
 
 /** Timeouts, blocked code and traces. The threads are virtual ones from Java 21. */
 @Timeout(120)
@@ -206,7 +207,10 @@ class WorkflowThreadTests {
     void codeThatBlocksHoldsUpNoOtherWorkflowAndGivesItsThreadBackWhenItIsTerminated() {
         List<String> ids =
                 IntStream.range(0, 70).mapToObj(number -> "blocked" + number).toList();
-        ids.forEach(id -> client.blocking().start(Blocking.class, id, workflow -> workflow.run(id)));
+        // At once, because each start waits a second for the first step.
+        Flux.fromIterable(ids)
+                .flatMap(id -> client.start(Blocking.class, id, workflow -> workflow.run(id)))
+                .blockLast(LIMIT);
 
         assertThat(result("other")).isEqualTo("other");
 

@@ -36,6 +36,7 @@ public record ClusterStatus(
      * @param isServing whether it accepts calls of its app id
      * @param instance its name in the history of jobs; empty if it does not tell
      * @param isSelf whether it is the instance that reports this status
+     * @param isCalledThroughDatabase whether the calls from that instance to its actors and workflows take the database
      */
     public record Member(
             AppIdentity app,
@@ -43,7 +44,8 @@ public record ClusterStatus(
             boolean isServing,
             Set<String> actorTypes,
             String instance,
-            boolean isSelf) {
+            boolean isSelf,
+            boolean isCalledThroughDatabase) {
 
         /** Another member. */
         public Member(
@@ -52,7 +54,7 @@ public record ClusterStatus(
                 boolean isServing,
                 Set<String> actorTypes,
                 String instance) {
-            this(app, address, isServing, actorTypes, instance, false);
+            this(app, address, isServing, actorTypes, instance, false, false);
         }
 
         /** A member that does not tell its name. */

@@ -206,7 +206,8 @@ final class ClusterMember implements Membership.Participant, MemberPlacement.Mem
                 member.isServing(),
                 member.actorTypes(),
                 member.instance(),
-                entry.id().equals(list.self()));
+                entry.id().equals(list.self()),
+                mailbox.isCalling(entry.id()));
     }
 
     @Override

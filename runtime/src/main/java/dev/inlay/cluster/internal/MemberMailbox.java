@@ -212,6 +212,11 @@ final class MemberMailbox implements EncodedCalls {
         return mailbox;
     }
 
+    /** Whether calls to a member go through the database, for reports. */
+    boolean isCalling(String memberId) {
+        return called.contains(memberId);
+    }
+
     /** Whether calls to the member of this application at an address go through the database. May wait for the first probe. */
     Mono<Boolean> isUsedFor(PeerAddress callee) {
         Partner partner = partners.get(callee);

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.inlay.app.NoResponseException;
 import dev.inlay.cluster.ClusterSettings.Calls;
+import dev.inlay.cluster.ClusterStatus;
 import dev.inlay.cluster.internal.mailbox.Mailbox;
 import dev.inlay.cluster.internal.mailbox.MailboxStore;
 import dev.inlay.peer.PeerAddress;
@@ -293,6 +294,7 @@ class MailboxTests {
         pass(20);
         assertThat(usesDatabase(a, b)).isFalse();
         assertThat(table.statements).isZero();
+        assertThat(a.member.status().members()).noneMatch(ClusterStatus.Member::isCalledThroughDatabase);
 
         hasNetwork = false;
         pass(10);
@@ -304,6 +306,9 @@ class MailboxTests {
         assertThat(call).isCompletedWithValue("tea");
         assertThat(hosts(a)).isEqualTo(3);
         assertThat(a.member.status().warning()).isNull();
+        assertThat(a.member.status().members())
+                .hasSize(3)
+                .allMatch(member -> member.isCalledThroughDatabase() != member.isSelf());
         assertThat(c.member.mailbox().isUsedFor(new PeerAddress("gone", 50002)).toFuture())
                 .as("no connection to a former member")
                 .isCompletedWithValue(true);
@@ -314,6 +319,7 @@ class MailboxTests {
         pass(10);
         assertThat(usesDatabase(a, b)).isFalse();
         assertThat(table.statements).isEqualTo(statements);
+        assertThat(a.member.status().members()).noneMatch(ClusterStatus.Member::isCalledThroughDatabase);
     }
 
     @Test

@@ -101,6 +101,13 @@ public final class ComponentHealthCheck {
             details.put("warning", cluster.warning());
         }
         details.put("members", cluster.members().size());
+        // The log says so only once, and a firewall that was closed by mistake has no other sign than slower calls.
+        long calledThroughDatabase = cluster.members().stream()
+                .filter(ClusterStatus.Member::isCalledThroughDatabase)
+                .count();
+        if (calledThroughDatabase > 0) {
+            details.put("membersCalledThroughDatabase", calledThroughDatabase);
+        }
         String problem = cluster.problem();
         if (problem != null) {
             details.put("problem", problem);

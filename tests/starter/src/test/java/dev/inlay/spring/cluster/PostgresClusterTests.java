@@ -288,6 +288,13 @@ class PostgresClusterTests {
 
             assertThat(visitAll(a)).containsOnly(new Visit("a", 1), new Visit("b", 1));
             assertThat(visitAll(b)).containsOnly(new Visit("a", 2), new Visit("b", 2));
+            ActuatorClient actuator = new ActuatorClient(first);
+            actuator.get(200, "/health/inlay/inlay-cluster")
+                    .jsonPath("details.membersCalledThroughDatabase")
+                    .isEqualTo(1);
+            actuator.get(200, "/inlay")
+                    .jsonPath("members.items[?(@.calledThroughDatabase)].self")
+                    .isEqualTo(false);
             assertThatThrownBy(() -> worker.invoke().blocking().get("shop", "/instance", Visit.class))
                     .hasMessageContainingAll("service invocation needs a network", "inlay.cluster.calls=database");
             assertThatThrownBy(() -> visitAll(worker))

@@ -60,7 +60,14 @@ final class ApplicationPage {
             List<Member> members) {}
 
     /** @param isSelf whether it has answered */
-    record Member(String appId, String instance, String address, boolean isSelf, boolean isServing, int actorTypes) {}
+    record Member(
+            String appId,
+            String instance,
+            String address,
+            boolean isSelf,
+            boolean isServing,
+            boolean isCalledThroughDatabase,
+            int actorTypes) {}
 
     /** A component, or another resource with its kind as type. */
     record Resource(String name, String type, String version, boolean isUsable) {}
@@ -174,11 +181,17 @@ final class ApplicationPage {
                 .forEach(member -> members.add(new Member(
                         member.path("appId").asText(),
                         member.path("instance").asText(),
-                        member.path("address").asText(),
+                        shown(member.path("address").asText()),
                         member.path("self").asBoolean(),
                         member.path("serving").asBoolean(true),
+                        member.path("calledThroughDatabase").asBoolean(),
                         member.path("actorTypes").asInt())));
         return members;
+    }
+
+    /** A member with {@code inlay.cluster.calls=database} has a stand-in for an address, which looks like a fault. */
+    private static String shown(String address) {
+        return address.endsWith(".invalid:0") ? "no port" : address;
     }
 
     /** Asks one instance, because each knows all jobs. Empty if none answers at present. */

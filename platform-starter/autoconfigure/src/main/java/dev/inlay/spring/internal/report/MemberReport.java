@@ -37,6 +37,7 @@ public record MemberReport(InlayRuntime runtime) {
                                 isSelf.test(member),
                                 member.actorTypes().size())
                         .with("serving", member.isServing())
+                        .with("calledThroughDatabase", member.isCalledThroughDatabase() ? true : null)
                         .with("instance", member.instance().isEmpty() ? null : member.instance()))
                 .with("hasLease", cluster.hasLease());
     }

@@ -63,11 +63,15 @@ class ScheduleProgressTests {
     private int declines;
     private int calls;
     private IntPredicate fails = call -> false;
+    private Duration timeBeforeDeletion = Duration.ZERO;
 
     private final JobScheduler scheduler = (JobScheduler) Proxy.newProxyInstance(
             JobScheduler.class.getClassLoader(), new Class<?>[] {JobScheduler.class}, (proxy, method, arguments) -> {
                 if (method.getName().equals("isShared")) {
                     return isShared;
+                }
+                if (method.getName().equals("delete") && !timeBeforeDeletion.isZero()) {
+                    clock.advanceTimeBy(timeBeforeDeletion);
                 }
                 return method.invoke(engine, arguments) instanceof Mono<?> call
                         ? Mono.defer(() -> fails.test(++calls) ? Mono.error(unavailable()) : call)
@@ -260,6 +264,19 @@ class ScheduleProgressTests {
         advanceTo(12);
 
         assertFiredAt(0, 12);
+    }
+
+    @Test
+    void anEditJustBeforeADueTimeDoesNotRepeatIt() {
+        start("bill", AT_ONE);
+        clock.advanceTimeBy(Duration.ofHours(1).minusMillis(500));
+
+        timeBeforeDeletion = Duration.ofSeconds(1);
+        start("bill", JobOptions.cron("TZ=UTC 0 0 1,13 * * *"));
+        timeBeforeDeletion = Duration.ZERO;
+        advanceTo(13);
+
+        assertFiredAt(1, 13);
     }
 
     @Test

@@ -7,6 +7,7 @@ import dev.inlay.job.internal.control.JobPosition;
 import dev.inlay.scheduler.Job;
 import dev.inlay.scheduler.JobScheduler;
 import dev.inlay.time.TimeSource;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.Comparator;
 import java.util.List;
@@ -27,6 +28,9 @@ import reactor.core.publisher.Mono;
 final class ProgressTransfer {
 
     private static final Logger LOG = LoggerFactory.getLogger(DeclaredJobs.class);
+
+    /** Longer than it takes to claim a job that is due, and to delete one whose position has been read. */
+    private static final Duration DUE_MARGIN = Duration.ofSeconds(2);
 
     private final JobScheduler scheduler;
     private final DormantSchedules dormant;
@@ -71,8 +75,14 @@ final class ProgressTransfer {
      * replaced, so a later run is not waited for.
      */
     private boolean mustWait(String name, JobPosition position) {
-        return isRunning(position)
+        return (isRunning(position) || isAboutToRun(position))
                 && awaited.computeIfAbsent(name, first -> position.due()).equals(position.due());
+    }
+
+    /** Another instance could run the job before it is deleted, and the successor would repeat that due time. */
+    private boolean isAboutToRun(JobPosition position) {
+        return scheduler.isShared()
+                && Duration.between(time.now(), position.due()).abs().compareTo(DUE_MARGIN) < 0;
     }
 
     /** The only instance applies its declarations before it runs jobs. */

@@ -1,4 +1,5 @@
-# A tag such as v1.2.3 becomes a draft release with the files that .ci/release builds. It needs no secret and no registry.
+# A tag such as v1.2.3 becomes a draft release with the files that .ci/release builds. That needs no secret and no registry.
+# With the secrets of docs/distribution.md, the libraries also go to the Central Portal, where the owner publishes them.
 name: Release
 
 on:
@@ -51,3 +52,38 @@ jobs:
         run: |
           gh release create "$GITHUB_REF_NAME" ./* --draft --verify-tag --title "Inlay ${GITHUB_REF_NAME#v}" \
             --notes "See [the changelog]($GITHUB_SERVER_URL/$GH_REPO/blob/$GITHUB_REF_NAME/CHANGELOG.md)."
+
+  # A job of its own, too: it runs no Maven, and nothing that the build has made.
+  central:
+    needs: build
+    runs-on: ubuntu-24.04
+    timeout-minutes: 60
+    env:
+      # The condition of a job cannot read secrets. One of them is enough, so that a forgotten one fails the job.
+      HAS_SECRETS: ${{ secrets.SIGNING_KEY != '' || secrets.CENTRAL_USERNAME != '' || secrets.CENTRAL_PASSWORD != '' }}
+    steps:
+      - if: env.HAS_SECRETS == 'true'
+        uses: actions/checkout@v6
+        with:
+          sparse-checkout: .ci
+          persist-credentials: false
+      - if: env.HAS_SECRETS == 'true'
+        uses: actions/download-artifact@v7
+        with:
+          name: release
+          path: target/release
+      - if: env.HAS_SECRETS == 'true'
+        name: Sign the libraries
+        env:
+          SIGNING_KEY: ${{ secrets.SIGNING_KEY }}
+          SIGNING_PASSPHRASE: ${{ secrets.SIGNING_PASSPHRASE }}
+          CENTRAL_GROUP: ${{ vars.CENTRAL_GROUP }}
+        run: |
+          .ci/central_bundle.py --repository "$GITHUB_SERVER_URL/$GITHUB_REPOSITORY" --tag "$GITHUB_REF_NAME" --group "$CENTRAL_GROUP" \
+            "target/release/inlay-libraries-${GITHUB_REF_NAME#v}.tar.gz" "target/inlay-${GITHUB_REF_NAME#v}.zip"
+      - if: env.HAS_SECRETS == 'true'
+        name: Let the Central Portal validate them
+        env:
+          CENTRAL_USERNAME: ${{ secrets.CENTRAL_USERNAME }}
+          CENTRAL_PASSWORD: ${{ secrets.CENTRAL_PASSWORD }}
+        run: .ci/central_upload.py https://central.sonatype.com "target/inlay-${GITHUB_REF_NAME#v}.zip"

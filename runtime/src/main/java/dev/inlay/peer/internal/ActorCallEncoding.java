@@ -31,10 +31,10 @@ public record ActorCallEncoding(
     public OutgoingActorCalls over(EncodedCalls transport) {
         return OutgoingActorCalls.encoded(
                 (callee, request) -> seal.apply(request)
-                        .flatMap(sealed -> transport.call(callee, sealed))
+                        .flatMap(message -> transport.call(callee, message))
                         .flatMap(open),
                 (callee, request) -> seal.apply(request)
-                        .flatMapMany(sealed -> transport.stream(callee, sealed))
+                        .flatMapMany(message -> transport.stream(callee, message))
                         .concatMap(open, 0),
                 json,
                 maxBodySize);
@@ -46,7 +46,9 @@ public record ActorCallEncoding(
             @Override
             public Mono<byte[]> call(byte[] request) {
                 return open.apply(request)
-                        .flatMap(plain -> actors.get().serveEncoded(app, plain, maxBodySize).single())
+                        .flatMap(plain -> actors.get()
+                                .serveEncoded(app, plain, maxBodySize)
+                                .single())
                         .flatMap(seal);
             }
 

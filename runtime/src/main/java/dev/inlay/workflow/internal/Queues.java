@@ -73,8 +73,7 @@ public final class Queues {
     }
 
     /** Null unless this instance has the class of the workflow, and that has a queue. */
-    @Nullable
-    QueueRoute routeOf(Run run) {
+    @Nullable QueueRoute routeOf(Run run) {
         return routes.apply(run);
     }
 

@@ -112,8 +112,7 @@ final class WorkflowActor {
     }
 
     /** As of the last commit; null if it is not known, or if the workflow does not exist. */
-    @Nullable
-    WorkflowMetadata status() {
+    @Nullable WorkflowMetadata status() {
         return status;
     }
 

@@ -59,11 +59,11 @@ public final class Cluster {
             TimeSource time) {
         this.app = new AppIdentity(app.appId(), app.namespaceOrDefault());
         this.settings = settings;
+        // Leases and certificates end by clocks that a test does not control.
         this.time = time.uncontrolled();
         this.store = store;
-        // Leases and certificates end by clocks that a test does not control.
-        this.identity = ClusterIdentity.of(app, trustDomain, settings.keys(), time.uncontrolled());
-        this.member = new ClusterMember(id, app, settings.isClient(), joined, settings.lease(), 0, time.uncontrolled());
+        this.identity = ClusterIdentity.of(app, trustDomain, settings.keys(), this.time);
+        this.member = new ClusterMember(id, app, settings.isClient(), joined, settings.lease(), 0, this.time);
         this.credentials = new MemberCredentials(identity.credentials(), member.admission());
         if (settings.keys() != null) {
             member.admission().useOwnKeys();

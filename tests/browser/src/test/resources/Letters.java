@@ -16,7 +16,6 @@ import dev.inlay.workflow.WorkflowClient;
 import dev.inlay.workflow.WorkflowContext;
 import java.io.IOException;
 import java.time.Duration;
-import java.time.LocalTime;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
@@ -29,11 +28,6 @@ import org.springframework.util.NumberUtils;
 /** Jobs in each state that the dashboard shows, and a full queue. */
 @Component
 class Letters implements ApplicationRunner {
-
-    static {
-        // The tests count the failures, so the job must not come due while they run.
-        System.setProperty("nightly.hour", Integer.toString(LocalTime.now().plusHours(12).getHour()));
-    }
 
     private final BlockingJobClient jobs;
     private final WorkflowClient workflows;

@@ -227,7 +227,7 @@ abstract class JobPageCases {
 
     @Test
     void whetherAJobHasRunHowLongAndWhyItFailedIsTwoClicksAway() throws IOException {
-        open("/job?name=nightly", ".facts", "0 0 ", " * * *");
+        open("/job?name=nightly", ".facts", "0 0 " + RefundService.NIGHTLY_HOUR + " * * *");
         submit("run");
         open("/overview", ".problem", "no paper", "stalled workflow", "failed workflow");
 

@@ -11,6 +11,8 @@ import java.nio.file.FileSystem;
 import java.nio.file.FileSystems;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.LocalTime;
+import java.time.ZoneId;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -25,6 +27,10 @@ final class RefundService {
 
     /** Of the dashboard that the application serves itself. */
     static final String TOKEN = "token-of-the-refunds";
+
+    /** The tests count the failures of the job {@code nightly}, so the job must not come due while they run. */
+    static final int NIGHTLY_HOUR =
+            LocalTime.now(ZoneId.systemDefault()).plusHours(12).getHour();
 
     private static final List<String> SOURCES = List.of("Refunds.java", "Letters.java");
     private static final String PACKAGE = "dev/inlay/samples/order";
@@ -69,7 +75,8 @@ final class RefundService {
                   MANAGEMENT_ENDPOINT_INLAYDASHBOARD_ACCESS: unrestricted
                   INLAY_DASHBOARD_ENABLED: "true"
                   INLAY_DASHBOARD_TOKEN: %s
-            """.formatted(folder, port, TOKEN);
+                  NIGHTLY_HOUR: "%d"
+            """.formatted(folder, port, TOKEN, NIGHTLY_HOUR);
     }
 
     private static List<Path> dashboardLibraries() {

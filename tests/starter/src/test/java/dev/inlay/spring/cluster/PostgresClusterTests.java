@@ -294,7 +294,9 @@ class PostgresClusterTests {
                     .isEqualTo(1);
             actuator.get(200, "/inlay")
                     .jsonPath("members.items[?(@.calledThroughDatabase)].self")
-                    .isEqualTo(false);
+                    .isEqualTo(false)
+                    .jsonPath("members.items[?(@.calledThroughDatabase)].address")
+                    .doesNotExist();
             assertThatThrownBy(() -> worker.invoke().blocking().get("shop", "/instance", Visit.class))
                     .hasMessageContainingAll("service invocation needs a network", "inlay.cluster.calls=database");
             assertThatThrownBy(() -> visitAll(worker))

@@ -181,17 +181,12 @@ final class ApplicationPage {
                 .forEach(member -> members.add(new Member(
                         member.path("appId").asText(),
                         member.path("instance").asText(),
-                        shown(member.path("address").asText()),
+                        member.path("address").asText("no port"),
                         member.path("self").asBoolean(),
                         member.path("serving").asBoolean(true),
                         member.path("calledThroughDatabase").asBoolean(),
                         member.path("actorTypes").asInt())));
         return members;
-    }
-
-    /** A member with {@code inlay.cluster.calls=database} has a stand-in for an address, which looks like a fault. */
-    private static String shown(String address) {
-        return address.endsWith(".invalid:0") ? "no port" : address;
     }
 
     /** Asks one instance, because each knows all jobs. Empty if none answers at present. */

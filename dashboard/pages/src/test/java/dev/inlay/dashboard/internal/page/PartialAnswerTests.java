@@ -218,14 +218,12 @@ class PartialAnswerTests extends EmbeddedPages {
     }
 
     @Test
-    void aMemberWithoutANetworkIsShownAsSuchAndNotWithTheStandInForItsAddress() {
+    void aMemberWithoutANetworkIsShownAsSuch() {
         respond("/members", "{'items':[{'address':'10.0.0.1:50002'}]}");
         assertThat(get("/applications/shop")).contains("10.0.0.1:50002").doesNotContain("through the database");
 
-        respond("/members", "{'items':[{'address':'c9fd0ab7.invalid:0','calledThroughDatabase':true}]}");
-        assertThat(get("/applications/shop"))
-                .contains("no port", "called through the database")
-                .doesNotContain(".invalid");
+        respond("/members", "{'items':[{'calledThroughDatabase':true}]}");
+        assertThat(get("/applications/shop")).contains("no port", "called through the database");
     }
 
     @Test

@@ -3,6 +3,7 @@ package dev.inlay.spring.internal.report;
 import dev.inlay.InlayRuntime;
 import dev.inlay.actor.RawActorClient;
 import dev.inlay.cluster.ClusterStatus;
+import dev.inlay.cluster.internal.PortlessAddress;
 import dev.inlay.peer.PeerAddress;
 import dev.inlay.placement.ActorLocation;
 import java.util.ArrayList;
@@ -69,7 +70,7 @@ public record MemberReport(InlayRuntime runtime) {
     private static ReportFields member(String appId, @Nullable PeerAddress address, boolean isSelf, int actorTypes) {
         return new ReportFields()
                 .with("appId", appId)
-                .with("address", address == null ? null : address.toString())
+                .with("address", address == null || PortlessAddress.is(address) ? null : address.toString())
                 .with("self", isSelf)
                 .with("actorTypes", actorTypes);
     }

@@ -25,7 +25,8 @@ public final class NameResolution {
     private static final Duration RETRY_DELAY = Duration.ofMillis(100);
 
     /** An instance with a closed port is not registered, so a caller cannot tell it from one that does not run. */
-    private static final String PORT_HINT = " With inlay.defaults=3, it may need inlay.start.port=always.";
+    private static final String PORT_HINT =
+            " With inlay.defaults=3 and no cluster, it may need inlay.start.port=always.";
 
     private final NameResolver resolver;
     private final TimeSource time;

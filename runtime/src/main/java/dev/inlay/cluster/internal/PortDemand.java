@@ -19,8 +19,7 @@ final class PortDemand {
 
     private final BooleanSupplier isNeeded;
     private final TimeSource time;
-    private final AtomicBoolean isRetryScheduled = new AtomicBoolean();
-    private final AtomicBoolean hasFailed = new AtomicBoolean();
+    private final AtomicBoolean isRetrying = new AtomicBoolean();
     private volatile @Nullable Mono<Void> opening;
     private volatile boolean isOpen;
 
@@ -48,23 +47,19 @@ final class PortDemand {
 
     /** Opens the port if it has become needed. Never fails, because further attempts follow. */
     Mono<Void> check() {
-        return Mono.defer(this::openIfNeeded).onErrorResume(error -> {
-            if (!hasFailed.getAndSet(true)) {
-                LOG.warn(
-                        "Other members cannot call this one until a further attempt opens its port: {}",
-                        ErrorMessages.of(error));
-            }
-            scheduleRetry();
-            return Mono.empty();
-        });
+        return Mono.defer(this::openIfNeeded).doOnError(this::retryInBackground).onErrorComplete();
     }
 
     /** The member checks only when the member list changes, which may not happen for days. */
-    private void scheduleRetry() {
-        if (isRetryScheduled.compareAndSet(false, true)) {
-            Mono.delay(RETRY_DELAY, time.detachedScheduler())
-                    .doOnNext(due -> isRetryScheduled.set(false))
-                    .then(check())
+    private void retryInBackground(Throwable error) {
+        if (isRetrying.compareAndSet(false, true)) {
+            LOG.warn(
+                    "Other members cannot call this one until a further attempt opens its port: {}",
+                    ErrorMessages.of(error));
+            Mono.defer(this::openIfNeeded)
+                    .delaySubscription(RETRY_DELAY, time.detachedScheduler())
+                    .retry()
+                    .doOnTerminate(() -> isRetrying.set(false))
                     .subscribe();
         }
     }

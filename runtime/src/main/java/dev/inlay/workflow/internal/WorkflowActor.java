@@ -147,13 +147,15 @@ final class WorkflowActor {
             Optional.ofNullable(senders.remove(reply.message())).ifPresent(sender -> sender.accept(reply));
         } else if (command instanceof Command.Load) {
             await(store.load().map(loaded -> new Input.Loaded(loaded, indexRow.isIndexed())));
-        } else if (command instanceof Command.OfStore call) {
-            await(callStore(call, instance), () -> {
-                if (call instanceof Command.Write write && !write.isCopy()) {
+        } else if (command instanceof Command.Write write) {
+            await(store.write(instance, write.commit()), () -> {
+                if (!write.isCopy()) {
                     serial.execute(() -> parts.observer().committed(instance, write.commit()));
                 }
                 submit(Signal.STORE_SUCCEEDED);
             });
+        } else if (command instanceof Command.OfStore call) {
+            await(callStore(call, instance), () -> submit(Signal.STORE_SUCCEEDED));
         } else if (command instanceof Command.CreateReminder create) {
             Duration delay = Duration.between(time.now(), create.due());
             // A workflow with pending work must not look idle until its reminder is due.
@@ -222,9 +224,7 @@ final class WorkflowActor {
     }
 
     private Mono<Void> callStore(Command.OfStore call, Instance instance) {
-        if (call instanceof Command.Write write) {
-            return store.write(instance, write.commit());
-        } else if (call instanceof Command.Fence fence) {
+        if (call instanceof Command.Fence fence) {
             return store.checkFence(fence.stopsCreation());
         } else if (call instanceof Command.Verify verify) {
             return Mono.justOrEmpty(verify.lostTimer())
@@ -247,15 +247,19 @@ final class WorkflowActor {
     }
 
     private void await(Mono<Input> outcome) {
-        outcome.subscribe(this::submit, error -> serial.execute(() -> fail(error)));
+        outcome.subscribe(this::submit, this::submitFailure);
     }
 
     private void await(Mono<Void> call, Runnable onSuccess) {
-        call.subscribe(null, error -> serial.execute(() -> fail(error)), onSuccess);
+        call.subscribe(null, this::submitFailure, onSuccess);
     }
 
     private void await(Step step, Mono<Input> outcome) {
         stepWork.replace(outcome.subscribe(this::submit, error -> submit(new Input.StepFailed(step, asStuck(error)))));
+    }
+
+    private void submitFailure(Throwable error) {
+        serial.execute(() -> fail(error));
     }
 
     private static StuckException asStuck(Throwable error) {

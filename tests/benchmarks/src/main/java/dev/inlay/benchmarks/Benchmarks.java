@@ -49,9 +49,7 @@ public final class Benchmarks {
         all.put("state", List.of(StateBenchmark::onRedis, StateBenchmark::onPostgres));
         all.put("actors", List.of(ActorBenchmark::onRedis, ActorBenchmark::onPostgres, ActorBenchmark::inCluster));
         all.put("pubsub", List.of(EventBenchmark::onRedis, EventBenchmark::onKafka));
-        all.put(
-                "workflows",
-                List.of(WorkflowBenchmark::onRedis, WorkflowBenchmark::onPostgres, WorkflowBenchmark::ofClasses));
+        all.put("workflows", List.of(WorkflowBenchmark::onRedis, WorkflowBenchmark::onPostgres));
         all.put(
                 "jdbc-workflows",
                 List.of(

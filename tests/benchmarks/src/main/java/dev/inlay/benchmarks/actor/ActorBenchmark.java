@@ -85,7 +85,7 @@ public final class ActorBenchmark {
         while (others.size() < instances - 1) {
             others.add(new Driver(rig, WithStarter.class, List.of(), arguments).process());
         }
-        return new FullyCharged(new Driver(rig, WithStarter.class, others, arguments), List.of());
+        return new FullyCharged(new Driver(rig, WithStarter.class, others, arguments));
     }
 
     private static String work(String server) {

@@ -117,8 +117,6 @@ public final class JdbcWorkflowBenchmark {
                 "--server.address=127.0.0.1",
                 "--server.port=0",
                 "--" + MvcApplication.SUFFIX + "=" + suffix,
-                "--inlay.defaults=2",
-                "--inlay.workflows.compact-history=true",
                 "--inlay.workflows.queues." + MvcApplication.QUEUE + ".concurrency=" + Workload.QUEUE_CONCURRENCY));
         own.addAll(List.of(more));
         String[] properties = SpringApplications.arguments("orders", null, own);

@@ -76,12 +76,11 @@ public final class JobBenchmark {
     private static void run(Rig rig, Consumer<Row> rows, String name, DatabaseServer server, List<String> tuning) {
         List<String> raw = Stream.concat(Stream.of("--inlay.enabled=false"), tuning.stream())
                 .toList();
-        List<String> inlay = List.of("--inlay.defaults=2");
         Comparison comparison = new Comparison(rig, rows, PACE);
         comparison.add(Contender.RAW, start(name, server, DbSchedulerApplication.class, raw));
-        comparison.add(Contender.EMBEDDED, start(name, server, TaskApplication.class, inlay));
+        comparison.add(Contender.EMBEDDED, start(name, server, TaskApplication.class, List.of()));
         if (rig.settings().includes(alone(name) + ", " + NAMED, inTransaction(name) + ", " + NAMED)) {
-            comparison.add(Contender.EMBEDDED, NAMED, start(name, server, NamedJobApplication.class, inlay));
+            comparison.add(Contender.EMBEDDED, NAMED, start(name, server, NamedJobApplication.class, List.of()));
         }
         comparison.measure(alone(name), inTransaction(name), transactional(name));
     }

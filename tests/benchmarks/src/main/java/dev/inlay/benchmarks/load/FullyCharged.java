@@ -2,11 +2,10 @@ package dev.inlay.benchmarks.load;
 
 import dev.inlay.benchmarks.rig.MeasuredProcess;
 import java.util.List;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** An entrant that is charged with all of its processes, and with what some servers do during its turn. */
-public record FullyCharged(Entrant entrant, List<MeasuredProcess> servers) implements Entrant {
+/** An entrant that is charged with all of its processes. */
+public record FullyCharged(Entrant entrant) implements Entrant {
 
     @Override
     public @Nullable Load load(String work) {
@@ -20,6 +19,6 @@ public record FullyCharged(Entrant entrant, List<MeasuredProcess> servers) imple
 
     @Override
     public List<MeasuredProcess> charged() {
-        return Stream.concat(processes().stream(), servers.stream()).toList();
+        return processes();
     }
 }

@@ -58,7 +58,6 @@ public final class SoakBenchmark {
         List<String> properties = new ArrayList<>(SpringApplications.newCluster(rig.own(Postgres.withFsync())));
         properties.addAll(List.of(
                 "--spring.main.web-application-type=none",
-                "--inlay.defaults=2",
                 "--inlay.workflows.retention=20s",
                 "--inlay.jobs.history.max-size=64KB"));
         return rig.java(

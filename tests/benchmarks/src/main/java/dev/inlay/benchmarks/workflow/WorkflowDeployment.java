@@ -41,8 +41,7 @@ public final class WorkflowDeployment implements Entrant {
     private final List<ChildProcess> runtime;
     private final Driver application;
 
-    private WorkflowDeployment(Rig rig, Path program, String store, Daprd.Builder builder, int timesTheCallers)
-            throws IOException {
+    private WorkflowDeployment(Rig rig, Path program, String store, Daprd.Builder builder) throws IOException {
         this.rig = rig;
         int placementPort = FreePorts.find();
         ChildProcess placement = rig.own(ControlPlaneProgram.placement(
@@ -64,23 +63,17 @@ public final class WorkflowDeployment implements Entrant {
                 Application.class,
                 runtime,
                 Integer.toString(sidecar.grpcPort()),
-                Integer.toString(timesTheCallers));
+                Integer.toString(TIMES_THE_CALLERS));
     }
 
     /** Starts daprd or Inlay's sidecar with its defaults. */
     public static WorkflowDeployment start(Rig rig, Path program, String store) throws IOException {
-        return start(rig, program, store, TIMES_THE_CALLERS);
-    }
-
-    /** The same with another multiple of the usual number of callers. */
-    static WorkflowDeployment start(Rig rig, Path program, String store, int timesTheCallers) throws IOException {
-        return new WorkflowDeployment(rig, program, store, newApplication(), timesTheCallers);
+        return new WorkflowDeployment(rig, program, store, newApplication());
     }
 
     /** Starts Inlay's sidecar without Dapr's reminders. */
     public static WorkflowDeployment startFast(Rig rig, Path program, String store) throws IOException {
-        return new WorkflowDeployment(
-                rig, program, store, newApplication().flag("--workflows-dapr-reminders=false"), TIMES_THE_CALLERS);
+        return new WorkflowDeployment(rig, program, store, newApplication().flag("--workflows-dapr-reminders=false"));
     }
 
     /** The contenders share a store. */

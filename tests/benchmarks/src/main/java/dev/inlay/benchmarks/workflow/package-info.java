@@ -1,4 +1,4 @@
-/** Workflows through Dapr's Java SDK, as workflow classes, and with DBOS. */
+/** Workflows through Dapr's Java SDK. */
 @NullMarked
 package dev.inlay.benchmarks.workflow;
 

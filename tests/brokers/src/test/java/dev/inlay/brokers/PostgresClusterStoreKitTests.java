@@ -20,6 +20,7 @@ import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Statement;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
@@ -115,6 +116,34 @@ class PostgresClusterStoreKitTests extends SqlClusterStoreKit {
         }
         assertThat(result(pooled.read(keys(0, 1))).get(0).frames())
                 .isEqualTo(waiting.get(0).frames());
+    }
+
+    /** The leader of {@code pg_dump --jobs} locks the table. The dump aborts unless a worker then gets the same lock at once. */
+    @Test
+    void aCompactionOfTheMailboxDoesNotAbortAParallelDump() throws SQLException {
+        MailboxStore table = mailbox(0);
+        String name = cluster() + "cluster_mailbox";
+        try (Connection leader = server.database(database).getConnection();
+                Connection worker = server.database(database).getConnection();
+                Statement ofLeader = leader.createStatement();
+                Statement ofWorker = worker.createStatement()) {
+            leader.setAutoCommit(false);
+            number(ofLeader, "select count(*) from " + name);
+            for (int round = 0; round < 100; round++) {
+                await(table.insert(rows(keys(round, 1), 100_000)));
+                await(table.delete(keys(round, 1)));
+            }
+
+            CompletableFuture<Void> compactions =
+                    table.compact().repeat(4).then().toFuture();
+            while (!compactions.isDone()) {
+                ofWorker.execute("begin; lock table " + name + " in access share mode nowait; commit");
+            }
+
+            assertThat(compactions).isCompleted();
+            assertThat(number(ofLeader, "select pg_total_relation_size('" + name + "')"))
+                    .isGreaterThan(8 << 20);
+        }
     }
 
     /** As pg_dump does, the transaction locks the table, so its dead rows stay. */

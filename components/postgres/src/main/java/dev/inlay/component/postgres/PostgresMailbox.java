@@ -16,6 +16,9 @@ record PostgresMailbox(String table) implements MailboxStatements {
      * Replaces the table's files by new ones with its few live rows, which frees dead rows that an old snapshot keeps from vacuum. A dump on
      * this server holds a lock itself, so nothing happens. A standby would cancel a dump to replay the lock, even that of an unlogged table.
      * So no lock is taken while a standby protects its queries with {@code hot_standby_feedback}, directly or through a slot.
+     *
+     * <p>The lock is tried, and never waited for: a waiting request would hold up all calls, and a parallel {@code pg_dump} aborts if one of
+     * its workers meets such a request.
      */
     private static final String COMPACT = """
             do $$
@@ -30,15 +33,19 @@ record PostgresMailbox(String table) implements MailboxStatements {
               then
                 return;
               end if;
-              perform set_config('lock_timeout', '50ms', true);
-              lock table %1$s in access exclusive mode;
-              if (select coalesce(sum(length(frames) + 256), 0) from %1$s) < %2$d / 4 then
-                live := array(select mailbox from %1$s mailbox);
-                truncate %1$s;
-                insert into %1$s select * from unnest(live);
-              end if;
-            exception when lock_not_available then
-              null;
+              for attempt in 1..10 loop
+                begin
+                  lock table %1$s in access exclusive mode nowait;
+                  if (select coalesce(sum(length(frames) + 256), 0) from %1$s) < %2$d / 4 then
+                    live := array(select mailbox from %1$s mailbox);
+                    truncate %1$s;
+                    insert into %1$s select * from unnest(live);
+                  end if;
+                  return;
+                exception when lock_not_available then
+                  perform pg_sleep(0.001);
+                end;
+              end loop;
             end $$""";
 
     private static final int COMPACTED_BYTES = 8 << 20;

@@ -136,6 +136,15 @@ def central_files(archive, repository, tag, group):
     return result
 
 
+def primary_key_options(listing):
+    """Central asks for signatures by the primary key, but gpg prefers a subkey. Empty if only a subkey can sign: the Portal then decides."""
+    for fields in (line.split(":") for line in listing.splitlines()):
+        # The key ID, the capabilities, and a mark for a key whose private part is absent.
+        if fields[0] == "sec" and "s" in fields[11] and fields[14] != "#":
+            return ["--local-user", f"{fields[4]}!"]
+    return []
+
+
 @contextlib.contextmanager
 def signer(key, passphrase):
     """Yields a function that returns the signature of some bytes. The key is in a temporary keyring only."""
@@ -154,7 +163,8 @@ def signer(key, passphrase):
         try:
             gpg("SIGNING_KEY is not a key (expected: the output of gpg --armor --export-secret-keys).", key.encode(), "--import")
             failure = "gpg cannot sign (expected: a private key that has not expired in SIGNING_KEY, and its passphrase in SIGNING_PASSPHRASE)."
-            yield lambda content: gpg(failure, content, "--armor", "--detach-sign")
+            key_options = primary_key_options(gpg(failure, b"", "--with-colons", "--list-secret-keys").decode(errors="replace"))
+            yield lambda content: gpg(failure, content, *key_options, "--armor", "--detach-sign")
         finally:
             subprocess.run(["gpgconf", "--homedir", home, "--kill", "gpg-agent"])
 

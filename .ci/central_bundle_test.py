@@ -1,6 +1,7 @@
 import contextlib
 import hashlib
 import io
+import re
 import subprocess
 import tarfile
 import tempfile
@@ -127,6 +128,8 @@ class SignatureTest(BundleTestCase):
         # The default protection of a key is made to be slow.
         Path(cls.home, "gpg-agent.conf").write_text("s2k-count 65536\n")
         cls.gpg("--quick-generate-key", "Test <test@example.invalid>", "ed25519", "sign")
+        cls.primary = re.search(r"^fpr:+(\w+)", cls.gpg("--with-colons", "--list-keys"), re.M)[1]
+        cls.gpg("--quick-add-key", cls.primary, "ed25519", "sign")
         cls.key = cls.gpg("--armor", "--export-secret-keys")
 
     @classmethod
@@ -151,6 +154,18 @@ class SignatureTest(BundleTestCase):
             self.gpg("--verify", f"{file}.asc", file)
             self.assertEqual(Path(f"{file}.md5").read_text(), hashlib.md5(file.read_bytes()).hexdigest())
             self.assertEqual(Path(f"{file}.sha1").read_text(), hashlib.sha1(file.read_bytes()).hexdigest())
+
+    def signing_key(self, key):
+        with central_bundle.signer(key, self.PASSPHRASE) as sign:
+            (self.folder / "file.asc").write_bytes(sign(b"content"))
+        (self.folder / "file").write_bytes(b"content")
+        return re.search(r"VALIDSIG (\w+)", self.gpg("--status-fd", "1", "--verify", self.folder / "file.asc", self.folder / "file"))[1]
+
+    def test_the_primary_key_signs_although_there_is_a_subkey(self):
+        self.assertEqual(self.signing_key(self.key), self.primary)
+
+    def test_a_subkey_signs_if_the_primary_key_was_not_exported(self):
+        self.assertNotEqual(self.signing_key(self.gpg("--armor", "--export-secret-subkeys")), self.primary)
 
     def test_a_key_that_cannot_sign_leaves_no_bundle_and_is_not_shown(self):
         cases = {

@@ -92,6 +92,8 @@ def main(arguments, environment, sleep=time.sleep):
     status = portal.await_validation(deployment, sleep)
     if status is None:
         sys.exit(f"The validation has not ended after {POLLS * POLL_SECONDS // 60} minutes. Follow it at {page}")
+    for warning in status.get("warnings") or []:
+        print(f"The Portal warns: {warning}", flush=True)
     state = status["deploymentState"]
     # The owner may have been quicker than the last request.
     if state not in ("VALIDATED", "PUBLISHING", "PUBLISHED"):

@@ -71,6 +71,9 @@ class CentralUploadTest(unittest.TestCase):
         with self.assertRaisesRegex(SystemExit, "(?s)FAILED.*Namespace is not allowed"):
             self.upload(CREATED, state("FAILED", errors={"pkg:maven/dev.inlay/inlay-bom@1.2.3": ["Namespace is not allowed"]}))
 
+    def test_the_warnings_of_a_valid_deployment_are_shown(self):
+        self.assertIn("over the monthly limit", self.upload(CREATED, state("VALIDATED", warnings=["You are over the monthly limit"])))
+
     def test_an_outage_during_the_validation_is_waited_for(self):
         self.assertIn("is VALIDATED", self.upload(CREATED, (502, ""), (429, ""), NO_ANSWER, (200, "<html>"), state("VALIDATED")))
 

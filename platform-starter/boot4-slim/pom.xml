@@ -14,6 +14,8 @@
 
   <properties>
     <spring-boot.version>${spring-boot4.version}</spring-boot.version>
+    <!-- That of Spring Boot 4.0.0, so that the compiler refuses a later method. LinkageTests checks the other end of the range. -->
+    <oldest-jackson3.version>3.0.2</oldest-jackson3.version>
   </properties>
 
   <dependencies>
@@ -55,6 +57,18 @@
       <groupId>org.springframework.boot</groupId>
       <artifactId>spring-boot-data-redis</artifactId>
       <optional>true</optional>
+    </dependency>
+    <dependency>
+      <groupId>tools.jackson.core</groupId>
+      <artifactId>jackson-core</artifactId>
+      <version>${oldest-jackson3.version}</version>
+      <scope>provided</scope>
+    </dependency>
+    <dependency>
+      <groupId>tools.jackson.core</groupId>
+      <artifactId>jackson-databind</artifactId>
+      <version>${oldest-jackson3.version}</version>
+      <scope>provided</scope>
     </dependency>
   </dependencies>
 

@@ -18,9 +18,13 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /** Derives the {@link Shape} of a type from the application's mapper. Thread-safe. */
 final class Shapes {
+
+    private static final Logger LOG = LoggerFactory.getLogger(Contracts.class);
 
     /** Classes that refer to each other, as entities do, have exponentially many paths. Each level is cut off as a whole, to keep shapes stable. */
     private static final int MAX_NODES = 500;
@@ -101,6 +105,14 @@ final class Shapes {
         TypeOutline outline;
         try {
             outline = CodecVariants.outline(codec, type);
+        } catch (IncompatibleClassChangeError mismatch) {
+            // The mapper may still read the type, so nothing else would tell the application.
+            LOG.warn(
+                    "Changes of {} are not checked, so stored work can run without the value of a renamed field. A class does not fit"
+                            + " the version of a library, probably Jackson: {}",
+                    type.getTypeName(),
+                    mismatch.toString());
+            return TypeOutline.UNKNOWN;
         } catch (RuntimeException | LinkageError unreadable) {
             // The application gets that failure when it uses the type, which it may never do.
             return TypeOutline.UNKNOWN;

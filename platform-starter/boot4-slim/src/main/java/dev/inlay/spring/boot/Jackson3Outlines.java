@@ -20,6 +20,7 @@ import tools.jackson.databind.PropertyName;
 import tools.jackson.databind.ValueDeserializer;
 import tools.jackson.databind.annotation.JsonDeserialize;
 import tools.jackson.databind.cfg.PackageVersion;
+import tools.jackson.databind.deser.CreatorProperty;
 import tools.jackson.databind.deser.SettableBeanProperty;
 import tools.jackson.databind.deser.ValueInstantiator;
 import tools.jackson.databind.deser.bean.BeanDeserializerBase;
@@ -74,7 +75,7 @@ record Jackson3Outlines(JsonMapper mapper) {
                 Set.copyOf(ignorals.findIgnoredForDeserialization()),
                 config.isEnabled(DeserializationFeature.FAIL_ON_UNKNOWN_PROPERTIES)
                         && !ignorals.getIgnoreUnknown()
-                        && !bean.hasAnySetter(),
+                        && description.findAnySetterAccessor() == null,
                 creators.canCreateUsingDelegate()
                         || creators.canCreateFromString()
                         || creators.canCreateFromInt()
@@ -95,7 +96,7 @@ record Jackson3Outlines(JsonMapper mapper) {
                         .map(PropertyName::getSimpleName)
                         .toList(),
                 isCustom ? Object.class : property.getType(),
-                property.isCreatorProperty()
+                property instanceof CreatorProperty
                         && (property.isRequired()
                                 || (property.getType().isPrimitive() && needsPrimitives(config))
                                 || config.isEnabled(DeserializationFeature.FAIL_ON_MISSING_CREATOR_PROPERTIES)));

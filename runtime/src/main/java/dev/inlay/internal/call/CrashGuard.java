@@ -40,7 +40,8 @@ public final class CrashGuard {
         this.suspects = new Limiter("work that ran during crashes", 1, QueueLimit.STANDARD, time.detachedScheduler());
     }
 
-    <T> Mono<T> runIfCrashing(String method, Supplier<String> id, Mono<T> call) {
+    /** Counts the call only while processes keep crashing. Fails with {@link CrashLoopException} during its quarantine. */
+    public <T> Mono<T> runIfCrashing(String method, Supplier<String> id, Mono<T> call) {
         if (!isEnabled) {
             return call;
         }

@@ -1,6 +1,7 @@
 package dev.inlay.workflow.internal;
 
 import dev.inlay.internal.call.CrashCounter;
+import dev.inlay.internal.call.CrashGuard;
 import dev.inlay.internal.call.CrashLoopException;
 import dev.inlay.protocol.internal.workflow.ActivityResponse;
 import dev.inlay.protocol.internal.workflow.TaskScheduledEvent;
@@ -18,6 +19,7 @@ final class Workers implements Worker {
 
     private final WorkerStreams streams;
     private volatile @Nullable EmbeddedWorker embedded;
+    private volatile @Nullable CrashGuard stepGuard;
 
     Workers(WorkerStreams streams) {
         this.streams = streams;
@@ -30,6 +32,10 @@ final class Workers implements Worker {
     void embed(EmbeddedWorker worker) {
         embedded = worker;
         worker.open();
+    }
+
+    void guardSteps(CrashGuard guard) {
+        stepGuard = guard;
     }
 
     boolean embedsWorkflow(String name) {
@@ -49,9 +55,15 @@ final class Workers implements Worker {
     @Override
     public Mono<WorkflowResponse> run(WorkflowTask workflowTask) {
         String name = workflowTask.run().name();
-        return endingCount(() -> keyOf(workflowTask), () -> choose(
+        Mono<WorkflowResponse> step = endingCount(() -> keyOf(workflowTask), () -> choose(
                         own -> own.hasWorkflow(name), "@Workflow class with the name '" + name + "'")
                 .run(workflowTask));
+        CrashGuard guard = stepGuard;
+        // A step that crashes before its events are in the inbox leaves no sign that the next one repeats it.
+        return guard == null || !embedsWorkflow(name)
+                ? step
+                : guard.runIfCrashing(name, () -> keyOf(workflowTask), step)
+                        .onErrorMap(CrashLoopException.class, refused -> CrashCount.exception(refused.crashes(), name));
     }
 
     @Override

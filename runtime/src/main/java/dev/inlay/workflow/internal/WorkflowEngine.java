@@ -4,6 +4,7 @@ import dev.inlay.actor.ActorHost;
 import dev.inlay.actor.ActorRegistry;
 import dev.inlay.actor.internal.RuntimeActors;
 import dev.inlay.block.BlockContext;
+import dev.inlay.internal.call.CrashGuard;
 import dev.inlay.protocol.internal.workflow.ActivityResponse;
 import dev.inlay.protocol.internal.workflow.OrchestrationStatus;
 import dev.inlay.protocol.internal.workflow.WorkflowMetadata;
@@ -158,6 +159,11 @@ public final class WorkflowEngine {
 
     public WorkerStreams workers() {
         return workers.streams();
+    }
+
+    /** Subjects the steps of the embedded worker to the guard that all work of this process shares. */
+    public void guardSteps(CrashGuard guard) {
+        workers.guardSteps(guard);
     }
 
     /** From now on this instance hosts workflows. */

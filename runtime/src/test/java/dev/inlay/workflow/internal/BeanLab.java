@@ -3,6 +3,7 @@ package dev.inlay.workflow.internal;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.inlay.internal.call.CrashCounter;
+import dev.inlay.internal.call.CrashGuard;
 import dev.inlay.protocol.internal.workflow.ActivityResponse;
 import dev.inlay.protocol.internal.workflow.WorkflowResponse;
 import dev.inlay.time.internal.DetachedThreads;
@@ -22,6 +23,7 @@ import dev.inlay.workflow.internal.core.WorkflowTask;
 import dev.inlay.workflow.internal.typed.BeanWorkflows;
 import dev.inlay.workflow.internal.typed.ExecutorSettings;
 import dev.inlay.workflow.internal.typed.activity.ActivityBean;
+import dev.inlay.workflow.internal.typed.activity.SideStore;
 import dev.inlay.workflow.internal.typed.activity.StopPolicy;
 import dev.inlay.workflow.internal.typed.client.WorkflowOutbox;
 import dev.inlay.workflow.internal.typed.declaration.Proxies;
@@ -69,6 +71,9 @@ final class BeanLab implements AutoCloseable {
     /** The inputs of the activities that have begun. */
     final List<String> calls = new ArrayList<>();
 
+    /** The idempotency keys of the attempts of {@code echo}, by its input. */
+    final Map<String, Set<String>> keys = new HashMap<>();
+
     final Set<String> failing = new HashSet<>();
     final AtomicInteger replays = new AtomicInteger();
     final ThreadPoolExecutor threads =
@@ -82,6 +87,9 @@ final class BeanLab implements AutoCloseable {
     Duration stepTime = Duration.ZERO;
 
     boolean isStrict;
+
+    /** As in an application. Off by default, because the guard adds writes to those that tests count. */
+    boolean guardsSteps;
 
     private List<Class<?>> classes = List.of(Scripted.class);
 
@@ -251,6 +259,8 @@ final class BeanLab implements AutoCloseable {
             @Override
             public String echo(String text) {
                 calls.add(text);
+                keys.computeIfAbsent(text, absent -> new HashSet<>())
+                        .add(ActivityContext.current().idempotencyKey());
                 if (text.equals("throttled")) {
                     ActivityContext.current().retryAfter(Duration.ofMinutes(10));
                 }
@@ -279,6 +289,12 @@ final class BeanLab implements AutoCloseable {
                 return echo(text);
             }
         };
+        if (guardsSteps) {
+            instance.engine.guardSteps(new CrashGuard(
+                    SideStore.unobserved(instance.workflows.context(), CrashGuard.KIND, CrashCounter.MEMORY),
+                    lab.time,
+                    true));
+        }
         int number = lab.instances.indexOf(instance);
         CompiledCode build = builds.get(number);
         instance.contracts.setStrict(isStrict);

@@ -7,10 +7,13 @@ import dev.inlay.workflow.Task;
 import dev.inlay.workflow.internal.BeanLab.Script;
 import dev.inlay.workflow.internal.BeanLab.Scripted;
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
+import reactor.core.publisher.Flux;
 import reactor.core.publisher.Mono;
 
 /** A workflow class with every kind of step, under faults. {@code -Dinlay.workflows.runs} makes it longer. */
@@ -57,6 +60,10 @@ class WorkflowClassSimulationTests {
         assertThat(beans.result("w")).isEqualTo(RESULT);
         beans.lab.pass(Duration.ofMinutes(3));
         assertThat(beans.lab.scheduler.names()).isEmpty();
+        assertThat(beans.keys).hasSize(5).allSatisfy((call, keys) -> assertThat(keys)
+                .as("the keys of " + call)
+                .hasSize(1));
+        assertThat(beans.keys.values()).doesNotHaveDuplicates();
     }
 
     @ParameterizedTest
@@ -92,21 +99,62 @@ class WorkflowClassSimulationTests {
                 lab.lossPercentage = lab.random.nextInt(20);
                 beans.repeat(client -> client.start(Script.class, "w", script -> script.run("")));
                 for (int incident = 0; incident < 24; incident++) {
-                    lab.pass(Duration.ofMillis(lab.random.nextInt(lab.random.nextBoolean() ? 30 : 8_000)));
                     // Replaced instances differ in their layout, as while the setting is rolled out or back.
                     lab.settings = lab.settings.withCompactHistory(!writesDaprReminders && incident % 3 != 0);
-                    int victim = lab.random.nextInt(lab.instances.size());
-                    switch (lab.random.nextInt(3)) {
-                        case 0 -> lab.kill(victim);
-                        case 1 -> lab.instances.get(victim).network.pause(Duration.ofSeconds(lab.random.nextInt(30)));
-                        default -> lab.moveAll(Duration.ofSeconds(lab.random.nextInt(15)));
-                    }
+                    strike(lab);
                 }
                 lab.lossPercentage = 0;
                 assertFinishes(beans);
             } catch (AssertionError | RuntimeException failure) {
                 throw new AssertionError("with seed " + seed, failure);
             }
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void eachSignalThatHasReturnedArrivesOnceAndInOrderUnderFaults(boolean writesDaprReminders) {
+        for (long seed = 1; seed <= (RUNS + 2) / 3; seed++) {
+            try (BeanLab beans = lab(seed, writesDaprReminders)) {
+                Lab lab = beans.lab;
+                beans.deploy(run -> {
+                    String item = run.next();
+                    return item.equals("end") ? run.input : run.flow.continueAsNew(run.input + item + " ");
+                });
+                beans.start("w", "");
+                lab.lossPercentage = 10;
+                List<String> returned = new ArrayList<>();
+                Flux.range(0, 40)
+                        .map(String::valueOf)
+                        .concatMap(item -> Mono.defer(
+                                        () -> beans.client().signal(Script.class, "w", script -> script.add(item)))
+                                .timeout(Duration.ofSeconds(40), lab.clock)
+                                .thenReturn(item)
+                                .onErrorComplete())
+                        .subscribe(returned::add);
+                for (int incident = 0; incident < 24; incident++) {
+                    strike(lab);
+                }
+                lab.lossPercentage = 0;
+                lab.pass(Duration.ofMinutes(10));
+                beans.signal("w", "end");
+
+                assertThat(returned).as("with seed %d", seed).hasSizeGreaterThan(20);
+                assertThat(beans.result("w").split(" "))
+                        .as("with seed %d", seed)
+                        .doesNotHaveDuplicates()
+                        .containsSubsequence(returned.toArray(String[]::new));
+            }
+        }
+    }
+
+    private static void strike(Lab lab) {
+        lab.pass(Duration.ofMillis(lab.random.nextInt(lab.random.nextBoolean() ? 30 : 8_000)));
+        int victim = lab.random.nextInt(lab.instances.size());
+        switch (lab.random.nextInt(3)) {
+            case 0 -> lab.kill(victim);
+            case 1 -> lab.instances.get(victim).network.pause(Duration.ofSeconds(lab.random.nextInt(30)));
+            default -> lab.moveAll(Duration.ofSeconds(lab.random.nextInt(15)));
         }
     }
 }

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import ch.qos.logback.classic.Level;
+import dev.inlay.actor.RawActorClient;
 import dev.inlay.component.LogLines;
 import dev.inlay.protocol.internal.workflow.RerunWorkflowFromEventRequest;
 import dev.inlay.workflow.Task;
@@ -77,13 +78,23 @@ class WorkflowClassTests {
         }
 
         @Test
-        void waitingWorkflowsGiveTheirThreadsBack() {
-            beans.deploy(Scripted::next);
-            IntStream.range(0, 100).forEach(number -> beans.start("w" + number, ""));
+        void waitingWorkflowsGiveTheirThreadsAndMemoryBackWithinAMinute() {
+            beans.deploy(run -> switch (run.input) {
+                case "1" -> "" + run.flow.await(Duration.ofDays(3), () -> false);
+                case "2" -> run.flow.child(Script.class).run("0");
+                default -> run.next();
+            });
+            IntStream.range(0, 75).forEach(number -> beans.start("w" + number, "" + number % 3));
 
             await().until(() -> beans.threads.getActiveCount() <= 2 * 32);
-            lab.pass(Duration.ofMinutes(2));
+            lab.pass(Duration.ofMinutes(1));
             await().until(() -> beans.threads.getActiveCount() == 0);
+            assertThat(lab.instances)
+                    .flatMap(instance -> instance.client(RawActorClient.class)
+                            .status()
+                            .activeActors()
+                            .values())
+                    .containsOnly(0);
         }
     }
 

@@ -134,6 +134,10 @@ public final class BackgroundMethods {
         return new BackgroundMethod(limits, advice, admission, stored, crashes, supervisor);
     }
 
+    public CrashGuard crashes() {
+        return crashes;
+    }
+
     RunSupervisor supervisor() {
         return supervisor;
     }

@@ -19,6 +19,7 @@ import dev.inlay.workflow.Activity;
 import dev.inlay.workflow.InvalidWorkflowException;
 import dev.inlay.workflow.internal.EmbeddedWorker;
 import dev.inlay.workflow.internal.LazyWorkflows;
+import dev.inlay.workflow.internal.WorkflowEngine;
 import dev.inlay.workflow.internal.typed.BeanWorkflows;
 import dev.inlay.workflow.internal.typed.activity.ActivityBean;
 import dev.inlay.workflow.internal.typed.activity.ExactlyOnce;
@@ -195,10 +196,11 @@ final class WorkflowRegistration implements SmartInitializingSingleton, SmartLif
         isRunning = true;
         if (worker != null) {
             try {
-                beans.getBean(InlayRuntime.class)
+                WorkflowEngine engine = beans.getBean(InlayRuntime.class)
                         .client(LazyWorkflows.class)
-                        .engine()
-                        .embed(worker);
+                        .engine();
+                engine.guardSteps(BackgroundMethods.of(beans).crashes());
+                engine.embed(worker);
             } catch (InlayException e) {
                 // As with actors, the rest of the application works, and each call fails with this reason.
                 LoggerFactory.getLogger(WorkflowRegistration.class)

@@ -212,8 +212,7 @@ final class ActorRouter implements IncomingActorCalls, RuntimeActorCalls {
                                 there -> remote.remind(there.address(), there.appId(), message(actor, reminder))
                                         .thenReturn(ActorHost.TriggerResult.CONTINUE)
                                         .onErrorResume(
-                                                error -> String.valueOf(error.getMessage())
-                                                        .endsWith(CANCELLED),
+                                                error -> isReportOfRuntime(error, CANCELLED),
                                                 cancelled -> Mono.just(ActorHost.TriggerResult.CANCEL))))
                 .doOnSuccess(result -> listener.reminderDelivered(actor.type(), true))
                 .doOnError(error -> listener.reminderDelivered(actor.type(), false))
@@ -294,8 +293,15 @@ final class ActorRouter implements IncomingActorCalls, RuntimeActorCalls {
 
     /** Whether another instance has certainly not passed a call to its actor. */
     static boolean isRefused(PeerException failure) {
+        return failure.isRetryable()
+                || isReportOfRuntime(failure, MOVED)
+                || isReportOfRuntime(failure, ": placement is disseminating");
+    }
+
+    /** An actor's own error can end with the same words, as when it passes on the failure of a call that it has made. */
+    private static boolean isReportOfRuntime(Throwable failure, String end) {
         String message = String.valueOf(failure.getMessage());
-        return failure.isRetryable() || message.endsWith(MOVED) || message.endsWith(": placement is disseminating");
+        return message.endsWith(end) && !message.contains("error from actor service: ");
     }
 
     /** Routes a reminder or timer that was meant for this instance. */

@@ -124,4 +124,20 @@ class ActorRouterTests {
         assertThatThrownBy(() -> remind(report).block())
                 .matches(error -> Outcome.of(error).kind() == Outcome.Kind.DECLINED);
     }
+
+    @ParameterizedTest
+    @CsvSource({
+        "error invoke actor method: remote actor moved, true",
+        "error from actor service: (500) error invoke actor method: remote actor moved, false"
+    })
+    void aCallIsNotRepeatedBecauseItsActorHasPassedOnTheRefusalOfAnotherCall(String error, boolean isRepeated) {
+        assertThat(ActorRouter.isRefused(PeerFailures.internal(error))).isEqualTo(isRepeated);
+    }
+
+    @Test
+    void aReminderIsNotCancelledByTheWordsOfItsFailure() {
+        assertThatThrownBy(() -> remind("error from actor service: (500) reminder has been canceled")
+                        .block())
+                .isInstanceOf(InlayException.class);
+    }
 }

@@ -236,6 +236,15 @@ class PostgresBindingKitTests extends OutputBindingKit {
     }
 
     @Test
+    void a_script_whose_connection_breaks_after_a_commit_is_not_repeated() {
+        String script = "begin; insert into orders values (1); commit; select pg_terminate_backend(pg_backend_pid())";
+
+        Calls.failureOf(binding().invoke(request("exec", script, "")));
+
+        assertThat(query(binding(), "select count(*) from orders", "")).isEqualTo("[[1]]");
+    }
+
+    @Test
     void a_session_keeps_nothing_for_the_next_call() {
         assertSessionIsReset(
                 open(manifest().with("connectionString", url(servers.address().port()) + "&search_path=own")));

@@ -88,6 +88,20 @@ class RabbitTests extends RabbitFixture {
     }
 
     @Test
+    void the_server_deletes_a_message_after_its_time_to_live() {
+        MessageBroker broker = open(Map.of("deletedWhenUnused", "false"));
+        List<String> received = new CopyOnWriteArrayList<>();
+        await(broker.createGroup("expiring", ""));
+        await(broker.publish(new BrokerMessage("expiring", new byte[] {'1'}, Map.of("ttlInSeconds", "1"))));
+        eventually(() -> assertThat(await(broker.countWaiting("expiring", ""))).isZero());
+        publish(broker, "expiring", "new");
+
+        subscribe(broker, "expiring", message -> Mono.fromRunnable(() -> received.add(text(message))));
+
+        eventually(() -> assertThat(received).containsExactly("new"));
+    }
+
+    @Test
     void a_message_that_always_fails_is_repeated_with_pauses_and_holds_up_no_other() {
         MessageBroker broker = open(Map.of());
         List<String> received = new CopyOnWriteArrayList<>();

@@ -39,7 +39,9 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.CompletableFuture;
 import java.util.stream.Stream;
+import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
@@ -242,6 +244,28 @@ class SmtpBindingTests extends OutputBindingKit {
                 .hasMessageContaining("550");
 
         assertThat(SERVER.getReceivedMessages()).isEmpty();
+    }
+
+    @Test
+    void a_mail_whose_confirmation_is_lost_fails_and_is_not_sent_again() throws IOException {
+        try (TcpProxy proxy = TcpProxy.to(PORT)) {
+            proxy.alterRequests(bytes -> {
+                if (new String(bytes, UTF_8).endsWith(".\r\n")) {
+                    proxy.swallowReplies();
+                }
+                return bytes;
+            });
+            CompletableFuture<?> sent =
+                    sendWith(manifest().with("port", "" + proxy.port())).toFuture();
+            Awaitility.await().atMost(Calls.TIMEOUT).until(() -> SERVER.getReceivedMessages().length > 0);
+
+            proxy.alterRequests(bytes -> bytes);
+            proxy.cut();
+            proxy.passReplies();
+
+            assertThat(sent).failsWithin(Calls.TIMEOUT);
+            assertThat(SERVER.getReceivedMessages()).hasSize(1);
+        }
     }
 
     @Test

@@ -35,6 +35,7 @@ import dev.inlay.testkit.process.TcpProxy;
 import dev.inlay.testkit.state.StateStoreKit;
 import java.io.IOException;
 import java.math.BigDecimal;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
@@ -368,6 +369,36 @@ class MongoReplicaSetTests extends StateStoreKit implements WorkflowIndexRules {
 
         assertThat(writes).succeedsWithin(Calls.TIMEOUT);
         assertThat(List.of(read("a"), read("b"), read("c"))).containsOnly("1");
+    }
+
+    /** One member cannot lose a write in a failover, so this looks at what the server is asked for. */
+    @Test
+    void everyWriteWaitsForTheJournalAndEveryTransactionForAMajority() {
+        List<Runnable> transactions = List.of(
+                () -> await(store().transact(List.of(set("a", "2")))),
+                () -> await(store().transact(List.of(set("a", "3"), set("b", "3")))),
+                () -> await(store().transact(List.of(set("b", "4")), List.of(new ExpectedValue("a", json("3"))))));
+        // BSON of the field j with the value true.
+        String journal = "\bj\0\1";
+
+        assertThat(trafficOf(() -> await(store().set(set("a", "1")))))
+                .contains(journal)
+                .doesNotContain("majority");
+        transactions.forEach(each -> assertThat(trafficOf(each)).contains(journal, "majority"));
+    }
+
+    private static String trafficOf(Runnable call) {
+        StringBuffer sent = new StringBuffer();
+        proxy.alterRequests(bytes -> {
+            sent.append(new String(bytes, StandardCharsets.ISO_8859_1));
+            return bytes;
+        });
+        try {
+            call.run();
+        } finally {
+            proxy.alterRequests(bytes -> bytes);
+        }
+        return sent.toString();
     }
 
     @Test

@@ -84,6 +84,28 @@ class MqttTests {
     }
 
     @Test
+    void a_server_that_has_vanished_is_noticed_and_the_unacknowledged_message_comes_again() throws IOException {
+        try (TcpProxy proxy = TcpProxy.to(SERVER.port)) {
+            MessageBroker broker =
+                    fixture.open(Map.of("url", SERVER.url("mqtt", "127.0.0.1", proxy.port()), "keepAlive", "2"));
+            Subscription first = subscribed(broker, orders, NONE, message -> into(received)
+                    .handle(message)
+                    .then(Mono.never()));
+            publish(broker, orders, "order");
+            eventually(() -> assertThat(received).containsExactly("order"));
+
+            proxy.silencePresent();
+
+            assertThat(first.end())
+                    .failsWithin(Calls.TIMEOUT)
+                    .withThrowableThat()
+                    .withMessageContaining("is lost");
+            subscribe(broker, orders, NONE, into(received));
+            eventually(() -> assertThat(received).containsExactly("order", "order"));
+        }
+    }
+
+    @Test
     void with_qos_0_a_failed_message_is_given_up() {
         MessageBroker broker = fixture.open(Map.of("qos", "0"));
         subscribed(broker, orders, NONE, message -> {

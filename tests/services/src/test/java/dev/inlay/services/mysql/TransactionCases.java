@@ -8,6 +8,7 @@ import dev.inlay.cluster.internal.ClusterStore;
 import dev.inlay.job.internal.store.JobStore;
 import dev.inlay.job.internal.trigger.JobKeys;
 import dev.inlay.job.internal.trigger.Trigger;
+import dev.inlay.pubsub.BrokerMessage;
 import dev.inlay.pubsub.MessageBroker;
 import dev.inlay.state.Concurrency;
 import dev.inlay.state.StateStore;
@@ -21,6 +22,7 @@ import java.sql.SQLException;
 import java.sql.Statement;
 import java.time.Instant;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
@@ -220,6 +222,21 @@ abstract class TransactionCases extends DatabaseFixture {
         }
 
         eventually(() -> assertThat(received).containsExactly("early", "late"));
+    }
+
+    @Test
+    void anExpiredMessageIsNeitherDeliveredNorInTheWayOfTheNextOneWithItsKey() {
+        MessageBroker broker = broker();
+        Calls.await(broker.createGroup("orders", ""));
+        Calls.await(broker.publish(
+                new BrokerMessage("orders", new byte[] {'1'}, Map.of("ttlInSeconds", "1", BrokerMessage.KEY, "ann"))));
+        Calls.await(broker.publish(message("orders", "ann", "new")));
+        eventually(
+                () -> assertThat(Calls.await(broker.countWaiting("orders", ""))).isOne());
+
+        subscribe(broker, "orders");
+
+        eventually(() -> assertThat(received).containsExactly("new"));
     }
 
     @Test

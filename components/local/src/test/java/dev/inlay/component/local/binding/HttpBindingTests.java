@@ -20,6 +20,7 @@ import dev.inlay.testkit.binding.Restart;
 import dev.inlay.testkit.component.TestManifest;
 import dev.inlay.testkit.process.FreePorts;
 import dev.inlay.testkit.redis.TestCertificate;
+import io.netty.channel.ChannelOption;
 import io.netty.handler.codec.http.HttpHeaders;
 import io.netty.handler.ssl.ClientAuth;
 import io.netty.handler.ssl.SslContext;
@@ -56,7 +57,7 @@ class HttpBindingTests extends OutputBindingKit {
 
     private record Received(String line, HttpHeaders headers, byte[] body) {}
 
-    /** Responds as the headers {@code X-Status}, {@code X-Location}, {@code X-Encoding}, {@code X-Latin} and {@code X-Hang} of a request ask for. */
+    /** Responds as the headers {@code X-Status}, {@code X-Location}, {@code X-Encoding}, {@code X-Latin}, {@code X-Linger} and {@code X-Hang} of a request ask for. */
     private DisposableServer serve(HttpServer base) {
         return base.host("127.0.0.1")
                 .handle((request, response) -> request.receive()
@@ -70,6 +71,16 @@ class HttpBindingTests extends OutputBindingKit {
                             }
                             received.add(new Received(request.method() + " " + request.uri(), headers, body));
                             if (headers.contains("X-Hang")) {
+                                return Mono.never();
+                            }
+                            if (headers.contains("X-Linger")) {
+                                request.withConnection(connection -> {
+                                    connection
+                                            .channel()
+                                            .config()
+                                            .setOption(ChannelOption.SO_LINGER, headers.getInt("X-Linger"));
+                                    connection.channel().close();
+                                });
                                 return Mono.never();
                             }
                             if (headers.contains("X-Latin")) {
@@ -192,6 +203,20 @@ class HttpBindingTests extends OutputBindingKit {
             assertThat(response.data()).asString(UTF_8).isEqualTo(method.equals("HEAD") ? "" : "the response");
             assertThat(response.metadata())
                     .containsAllEntriesOf(Map.of("statusCode", "200", "status", "200 OK", "X-Two", "a, b"));
+        }
+    }
+
+    /** A linger of 0 resets the connection. HTTP clients commonly repeat a request whose pooled connection ends. */
+    @ParameterizedTest
+    @ValueSource(strings = {"0", "-1"})
+    void a_request_whose_connection_ends_without_a_response_is_not_sent_again(String linger) {
+        for (String operation : List.of("get", "post")) {
+            call(operation, Map.of());
+            received.clear();
+
+            assertThat(failureOf(binding().invoke(request(operation, Map.of("X-Linger", linger)))))
+                    .hasMessageContaining("Connection");
+            assertThat(received).hasSize(1);
         }
     }
 

@@ -95,7 +95,7 @@ final class GroupMember implements EventSource<StoredMessage> {
                 .then();
         // Runs after the acknowledgements, so the subscription ends when they are stored.
         Mono<Void> release = transactions
-                .update(session -> MessageTables.release(session, group, owner))
+                .update(session -> MessageTables.release(session, group, owner, now()))
                 .doOnError(error -> LOG.debug("Messages are redelivered after their lease", error))
                 .onErrorComplete();
         return Mono.usingWhen(

@@ -213,10 +213,11 @@ final class MessageTables {
                 owner);
     }
 
-    /** Gives back all that an owner has. */
-    static void release(Session session, Group group, String owner) throws SQLException {
+    /** Gives back all that an owner has. The time shows {@link #cleanUp} that the group is in use. */
+    static void release(Session session, Group group, String owner, long now) throws SQLException {
         session.update(
-                "UPDATE deliveries SET due = 0, owner = '' WHERE topic = ? AND name = ? AND owner = ?",
+                "UPDATE deliveries SET due = ?, owner = '' WHERE topic = ? AND name = ? AND owner = ?",
+                now,
                 group.topic(),
                 group.name(),
                 owner);
@@ -234,12 +235,19 @@ final class MessageTables {
                 message);
     }
 
-    /** Deletes messages that have expired or are too old: nobody may come for them any more. Dead letters are never too old. */
-    static void cleanUp(Session session, long now, Duration retention) throws SQLException {
+    /**
+     * Deletes expired messages, and the old ones of groups that have taken no waiting message within the retention: nobody may come for them any
+     * more. Dead letters are never too old.
+     *
+     * @return how many deliveries were too old
+     */
+    static long cleanUp(Session session, long now, Duration retention) throws SQLException {
         long oldest = now - retention.toMillis();
-        session.update(
-                "DELETE FROM deliveries WHERE name <> ? AND message IN (SELECT id FROM messages WHERE published <= ?)",
+        long abandoned = session.update(
+                "DELETE FROM deliveries WHERE name <> ? AND message IN (SELECT id FROM messages WHERE published <= ?)"
+                        + " AND (topic, name) NOT IN (SELECT topic, name FROM deliveries WHERE due > ?)",
                 Subscription.DEAD_LETTER_GROUP,
+                oldest,
                 oldest);
         session.update(
                 "DELETE FROM messages WHERE expires <= ?"
@@ -247,6 +255,7 @@ final class MessageTables {
                 now,
                 oldest);
         session.update("DELETE FROM deliveries WHERE NOT EXISTS (SELECT 1 FROM messages WHERE id = message)");
+        return abandoned;
     }
 
     private static List<StoredMessage> rows(Session session, long maxBytes, String sql, Object... parameters)

@@ -14,6 +14,7 @@ import dev.inlay.pubsub.MessageBroker;
 import dev.inlay.pubsub.SubscribeRequest;
 import dev.inlay.pubsub.Subscription;
 import dev.inlay.pubsub.internal.BacklogSource;
+import dev.inlay.time.Durations;
 import dev.inlay.time.TimeSource;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
@@ -84,7 +85,14 @@ final class SqliteBroker implements MessageBroker, OwnDeadLetters, BacklogSource
             return Mono.empty();
         }
         return transactions
-                .update(session -> MessageTables.cleanUp(session, now(), settings.retention()))
+                .run(session -> MessageTables.cleanUp(session, now(), settings.retention()))
+                .filter(abandoned -> abandoned > 0)
+                .doOnNext(abandoned -> LOG.warn(
+                        "{} events in {} were deleted, because their subscribers have not come for them within the retention of {}",
+                        abandoned,
+                        address(),
+                        Durations.format(settings.retention())))
+                .then()
                 .onErrorResume(error -> {
                     LOG.warn("Old messages in {} stay: {}", address(), ErrorMessages.of(error));
                     return Mono.empty();

@@ -214,4 +214,25 @@ class SqliteBrokerTests {
 
         await().atMost(Calls.TIMEOUT).until(() -> Long.valueOf(0).equals(await(next.countWaiting("orders", ""))));
     }
+
+    @Test
+    void theMessagesOfAFailingKeyOutliveTheRetentionAndARestart() {
+        MessageBroker broker = broker();
+        await(broker.createGroup("orders", ""));
+        await(broker.createGroup("orders", "gone"));
+        for (String text : List.of("failing", "behind it")) {
+            await(broker.publish(message(text, Map.of(BrokerMessage.KEY, "ann"))));
+        }
+        clock.putForward(Duration.ofDays(8));
+        Sinks.Empty<Void> stop = Sinks.empty();
+        await(broker.subscribe(new SubscribeRequest("orders", "", Map.of(), 1, stop.asMono()), message -> {
+            stop.tryEmitEmpty();
+            return Mono.error(new IllegalStateException("not now"));
+        }));
+
+        MessageBroker next = broker();
+
+        await().atMost(Calls.TIMEOUT).until(() -> Long.valueOf(0).equals(await(next.countWaiting("orders", "gone"))));
+        assertThat(await(next.countWaiting("orders", ""))).isEqualTo(2);
+    }
 }

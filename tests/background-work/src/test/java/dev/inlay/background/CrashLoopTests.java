@@ -14,6 +14,8 @@ import dev.inlay.job.TaskOptions;
 import dev.inlay.job.internal.trigger.TaskNames;
 import dev.inlay.scheduler.FailedTriggers;
 import dev.inlay.workflow.ActivityContext;
+import dev.inlay.workflow.BlockingWorkflowClient;
+import dev.inlay.workflow.internal.typed.activity.Attempt;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.time.Instant;
@@ -106,6 +108,28 @@ class CrashLoopTests extends BackgroundContract {
 
         awaitReturn(submit(Kind.ACTIVITY, latest, "plain", script -> {}));
         assertThat(poison.runs).hasValue(1);
+    }
+
+    @Test
+    void a_step_that_has_ended_processes_before_its_events_were_stored_is_set_aside() {
+        CompletableFuture<Attempt> running = new CompletableFuture<>();
+        submit(Kind.ACTIVITY, latest, "plain", script -> {
+            running.complete(Attempt.current());
+            end.await();
+        });
+        Attempt attempt = assertThat(running).succeedsWithin(LIMIT).actual();
+        BlockingWorkflowClient workflows = latest.getBean(BlockingWorkflowClient.class);
+        String name =
+                Objects.requireNonNull(workflows.get(attempt.workflowId())).name();
+        // The history has three events before the step that gets the result.
+        new CrashRemains(latest).ofStep(name, attempt.executionId(), 3);
+
+        end.countDown();
+
+        until(() -> String.valueOf(Objects.requireNonNull(workflows.get(attempt.workflowId()))
+                        .stuckReason())
+                .contains("instances have ended 5 times"));
+        workflows.terminate(attempt.workflowId());
     }
 
     @ParameterizedTest

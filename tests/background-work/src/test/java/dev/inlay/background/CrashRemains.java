@@ -51,6 +51,13 @@ record CrashRemains(BlockContext app) {
         count(CrashGuard.KIND, method + "/" + name + ":" + created, "crashes=4".getBytes(StandardCharsets.UTF_8));
     }
 
+    void ofStep(String workflowName, String executionId, int pastEvents) {
+        count(
+                CrashGuard.KIND,
+                workflowName + "/" + uuid(executionId + "/" + pastEvents),
+                "crashes=4".getBytes(StandardCharsets.UTF_8));
+    }
+
     /** Takes over a workflow from an application in which its activity has begun and does not end. */
     void ofActivity(BeanFactory crashed, String workflow) throws IOException {
         CrashRemains source = new CrashRemains(crashed);

@@ -21,6 +21,7 @@ import java.util.List;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.LoggerFactory;
+import org.springframework.aop.SpringProxy;
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 import org.springframework.util.StringValueResolver;
 import reactor.core.publisher.Mono;
@@ -44,6 +45,11 @@ record AbsentBeans(
      * @throws IllegalArgumentException if the type has no method for tasks
      */
     Function<Method, Target> targetsOf(Class<?> type) {
+        if (SpringProxy.class.isAssignableFrom(type)) {
+            throw new IllegalArgumentException(
+                    type.getSimpleName()
+                            + " is the class of Spring's proxy for a bean (cure: name the class of the bean or an interface; instead of bean.getClass(), call AopUtils.getTargetClass(bean))");
+        }
         boolean isStrict = Boolean.TRUE.equals(properties().contract().strict());
         try {
             // A bean that is here, and lacks the annotation, is a mistake.

@@ -29,6 +29,7 @@ import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.RepeatedTest;
 import org.junit.jupiter.api.Test;
+import org.springframework.aop.framework.ProxyFactory;
 import org.springframework.beans.factory.annotation.Autowired;
 import reactor.core.publisher.Mono;
 import reactor.core.scheduler.Schedulers;
@@ -134,6 +135,15 @@ class TaskTests {
         assertRefused(
                 () -> jobs.enqueue(Mails.class, mails -> mails.send(1, Duration.ZERO, 2)),
                 "argument 2 of Mails.send cannot be stored");
+    }
+
+    @Test
+    void theClassOfAProxyIsRefusedWithItsOwnCure(@Autowired Mails mails) {
+        ProxyFactory proxies = new ProxyFactory(mails);
+        proxies.setProxyTargetClass(true);
+        Mails advised = (Mails) proxies.getProxy();
+
+        assertRefused(() -> jobs.enqueue(advised.getClass(), any -> any.send(1)), "AopUtils.getTargetClass(bean)");
     }
 
     private static void assertRefused(Runnable call, String reason) {

@@ -16,6 +16,7 @@ import dev.inlay.job.internal.run.JobRegistry;
 import dev.inlay.job.internal.trigger.TriggerAttempt;
 import dev.inlay.job.local.LocalJobScheduler;
 import dev.inlay.scheduler.DueJob;
+import dev.inlay.scheduler.Job;
 import dev.inlay.scheduler.JobData;
 import dev.inlay.scheduler.JobKey;
 import dev.inlay.scheduler.JobScheduler;
@@ -35,18 +36,23 @@ import java.util.Map;
 import java.util.Set;
 import java.util.function.IntPredicate;
 import java.util.function.Supplier;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import reactor.core.publisher.Mono;
+import reactor.core.publisher.Sinks;
 import reactor.test.scheduler.VirtualTimeScheduler;
 
 /** Versions of an application come and go on a scheduler that triggers their jobs. The clock starts at midnight. */
 class ScheduleProgressTests {
 
     private static final JobOptions AT_ONE = JobOptions.cron("TZ=UTC 0 0 1 * * *");
+    private static final JobOptions AT_MINUTE_1 = JobOptions.cron("TZ=UTC 0 1 * * * *");
+    private static final JobOptions AT_MINUTES_1_AND_3 = JobOptions.cron("TZ=UTC 0 1,3 * * * *");
     private static final Duration SETTLED = Duration.ofSeconds(90);
 
     private final VirtualTimeScheduler clock = VirtualTimeScheduler.create();
@@ -60,21 +66,34 @@ class ScheduleProgressTests {
 
     private boolean isShared = true;
     private Duration runTime = Duration.ZERO;
+    private int runs;
+    private int mostRunsAtOnce;
     private int declines;
     private int calls;
     private IntPredicate fails = call -> false;
-    private Duration timeBeforeDeletion = Duration.ZERO;
+
+    /** The number of the call that waits for {@link #stallEnd}. */
+    private int stalls;
+
+    private final Sinks.Empty<Void> stallEnd = Sinks.empty();
+
+    private final JobControl control = new JobControl() {
+        @Override
+        public <Q, A> Mono<A> call(ControlCall<Q, A> operation, Q request) {
+            return withFaults(requireNonNull(engine.extension(JobControl.class)).call(operation, request));
+        }
+    };
 
     private final JobScheduler scheduler = (JobScheduler) Proxy.newProxyInstance(
             JobScheduler.class.getClassLoader(), new Class<?>[] {JobScheduler.class}, (proxy, method, arguments) -> {
                 if (method.getName().equals("isShared")) {
                     return isShared;
                 }
-                if (method.getName().equals("delete") && !timeBeforeDeletion.isZero()) {
-                    clock.advanceTimeBy(timeBeforeDeletion);
+                if (method.getName().equals("extension") && arguments[0] == JobControl.class) {
+                    return control;
                 }
                 return method.invoke(engine, arguments) instanceof Mono<?> call
-                        ? Mono.defer(() -> fails.test(++calls) ? Mono.error(unavailable()) : call)
+                        ? withFaults(call)
                         : method.invoke(engine, arguments);
             });
 
@@ -87,13 +106,25 @@ class ScheduleProgressTests {
             handled.addAll(declared.keySet());
             formerNames.values().forEach(handled::addAll);
             running.add(this);
-            jobs.declare(declared).block();
+            Mono<Void> firstRound = jobs.declare(declared);
+            if (stalls == 0) {
+                firstRound.block();
+            }
         }
 
         void stop() {
             jobs.stop();
             running.remove(this);
         }
+    }
+
+    private <T> Mono<T> withFaults(Mono<T> call) {
+        return Mono.defer(() -> {
+            if (fails.test(++calls)) {
+                return Mono.error(unavailable());
+            }
+            return calls == stalls ? stallEnd.asMono().then(call) : call;
+        });
     }
 
     private static JobSchedulerException unavailable() {
@@ -110,7 +141,8 @@ class ScheduleProgressTests {
             }
             fired.add(Duration.between(
                     Instant.EPOCH, context.get(TriggerAttempt.class).due()));
-            return Mono.delay(runTime, clock).then();
+            mostRunsAtOnce = Math.max(mostRunsAtOnce, ++runs);
+            return Mono.delay(runTime, clock).doOnNext(end -> runs--).then();
         }));
     }
 
@@ -266,17 +298,68 @@ class ScheduleProgressTests {
         assertFiredAt(0, 12);
     }
 
+    static IntStream callsOfAnEdit() {
+        return IntStream.rangeClosed(1, 12);
+    }
+
+    @ParameterizedTest
+    @MethodSource("callsOfAnEdit")
+    void aDueTimeFiresOnceIfItPassesDuringAnEdit(int stalling) {
+        start("bill", AT_MINUTE_1);
+        clock.advanceTimeBy(Duration.ofSeconds(55));
+
+        stalls = calls + stalling;
+        start("bill", AT_MINUTES_1_AND_3);
+        clock.advanceTimeBy(Duration.ofSeconds(6));
+        stallEnd.tryEmitEmpty();
+        clock.advanceTimeBy(Duration.ofMinutes(3));
+
+        assertThat(fired).containsExactly(Duration.ofMinutes(1), Duration.ofMinutes(3));
+    }
+
+    @ParameterizedTest
+    @MethodSource("callsOfAnEdit")
+    void aMissedDueTimeFiresOnceIfTwoInstancesMakeTheSameEdit(int stalling) {
+        start("bill", AT_MINUTE_1).stop();
+        clock.advanceTimeBy(Duration.ofMinutes(2));
+
+        stalls = calls + stalling;
+        start("bill", AT_MINUTES_1_AND_3);
+        start("bill", AT_MINUTES_1_AND_3);
+        clock.advanceTimeBy(Duration.ofSeconds(1));
+        stallEnd.tryEmitEmpty();
+        clock.advanceTimeBy(Duration.ofMinutes(3));
+
+        assertThat(fired).containsExactly(Duration.ofMinutes(1), Duration.ofMinutes(3));
+        assertThat(dormant()).isEmpty();
+    }
+
     @Test
-    void anEditJustBeforeADueTimeDoesNotRepeatIt() {
-        start("bill", AT_ONE);
-        clock.advanceTimeBy(Duration.ofHours(1).minusMillis(500));
+    void aScheduleThatAnotherVersionHasPutBackIsReplacedOnlyAfterItsRun() {
+        runTime = Duration.ofMinutes(30);
+        start("sync", JobOptions.cron("@every 1h"));
+        engine.schedule(new Job(key("sync"), "@every 24h", "0s", null, null, JobData.NONE, null), true)
+                .block();
 
-        timeBeforeDeletion = Duration.ofSeconds(1);
-        start("bill", JobOptions.cron("TZ=UTC 0 0 1,13 * * *"));
-        timeBeforeDeletion = Duration.ZERO;
-        advanceTo(13);
+        clock.advanceTimeBy(Duration.ofMinutes(5));
+        assertThat(scheduleOf("sync")).isEqualTo("@every 24h");
+        advanceTo(1);
 
-        assertFiredAt(1, 13);
+        assertFiredAt(0, 1);
+    }
+
+    @Test
+    void aRenamedJobDoesNotRunBesideTheLastRunUnderItsFormerName() {
+        runTime = Duration.ofSeconds(110);
+        JobOptions mostlyRunning = JobOptions.fixedDelay(Duration.ofSeconds(4));
+        Instance old = start("Billing.poll", mostlyRunning);
+
+        start("Invoices.poll", mostlyRunning, "Billing.poll");
+        old.stop();
+        advanceTo(1);
+
+        assertThat(mostRunsAtOnce).isOne();
+        assertThat(engine.get(key("Billing.poll")).block()).isNull();
     }
 
     @Test

@@ -4,6 +4,7 @@ import dev.inlay.error.ErrorMessages;
 import dev.inlay.internal.schedule.CronDifference;
 import dev.inlay.internal.schedule.TriggerRule;
 import dev.inlay.job.JobOptions;
+import dev.inlay.job.internal.ProgressTransfer.Successor;
 import dev.inlay.job.internal.control.ControlCall;
 import dev.inlay.job.internal.control.JobControl;
 import dev.inlay.job.internal.control.RunQuery;
@@ -224,7 +225,9 @@ public final class DeclaredJobs {
                     // Not in the round of the start, which the application waits for.
                     isSweepDue = takeovers.removeAll(applied);
                     isFailing = false;
-                    return (scheduler.isShared() && !next.jobs().isEmpty()) || !refused.isEmpty();
+                    return (scheduler.isShared() && !next.jobs().isEmpty())
+                            || !running.jobs().isEmpty()
+                            || !refused.isEmpty();
                 }));
     }
 
@@ -257,8 +260,16 @@ public final class DeclaredJobs {
         return scheduler
                 .get(key(name))
                 .filter(present -> isSame(present, job(name, declaration.schedule())))
-                .flatMap(present -> progress.retire(present, declaration, wanted.continues(name, declaration)))
+                .flatMap(present ->
+                        progress.retire(present, declaration.formerNames(), successor(name, declaration, wanted)))
                 .defaultIfEmpty(true);
+    }
+
+    private static Successor successor(String name, Declarations.Declaration declaration, Declarations wanted) {
+        if (wanted.jobs().containsKey(name)) {
+            return Successor.SAME_NAME;
+        }
+        return wanted.continues(name, declaration) ? Successor.OTHER_NAME : Successor.NONE;
     }
 
     /** A job that the scheduler refuses does not hold up the others, and is tried again in each round. */
@@ -291,16 +302,22 @@ public final class DeclaredJobs {
     /** A job that is the same is left alone, so it keeps its progress. */
     private Mono<Void> createOrReplace(Job declared, Mono<List<DormantSchedule>> known) {
         List<String> former = formerNames.get().getOrDefault(declared.key().name(), List.of());
+        Mono<Void> resume = Mono.defer(() -> progress.resume(declared, former, known, job -> create(job, false)));
         return scheduler
                 .get(declared.key())
-                .map(present -> isSame(present, declared) ? repair(present) : replace(present, declared))
-                .defaultIfEmpty(Mono.defer(() -> progress.resume(declared, former, known, job -> create(job, false))))
+                .map(present -> {
+                    if (isSame(present, declared)) {
+                        progress.settled(declared.key().name());
+                        return repair(present);
+                    }
+                    // Another version may have put its job back in the meantime.
+                    return isLikeDeclared(present)
+                            ? progress.retire(present, former, Successor.SAME_NAME)
+                                    .flatMap(isDone -> isDone ? resume : Mono.<Void>empty())
+                            : create(declared, true);
+                })
+                .defaultIfEmpty(resume)
                 .flatMap(change -> change);
-    }
-
-    private Mono<Void> replace(Job present, Job declared) {
-        return (isLikeDeclared(present) ? progress.succeeding(declared, present) : Mono.just(declared))
-                .flatMap(job -> create(job, true));
     }
 
     private Mono<Void> create(Job job, boolean overwrite) {

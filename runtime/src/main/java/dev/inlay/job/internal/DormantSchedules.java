@@ -5,12 +5,14 @@ import dev.inlay.internal.format.NewerFormatException;
 import dev.inlay.job.internal.control.ControlCall;
 import dev.inlay.job.internal.control.JobControl;
 import dev.inlay.job.internal.control.JobEntry;
+import dev.inlay.job.internal.control.JobPosition;
+import dev.inlay.job.internal.control.JobRetirement;
 import dev.inlay.job.internal.control.JobSearch;
-import dev.inlay.scheduler.Job;
-import dev.inlay.scheduler.JobData;
 import dev.inlay.scheduler.JobScheduler;
 import dev.inlay.time.TimeSource;
+import java.nio.charset.StandardCharsets;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Objects;
@@ -41,11 +43,15 @@ public final class DormantSchedules {
         this.time = time;
     }
 
-    Mono<Void> put(DormantSchedule schedule) {
-        JobData data = new JobData("", JsonCodec.standard().encode(schedule));
-        return scheduler.schedule(
-                new Job(DeclaredJobs.key(schedule.storedName()), null, DeclaredJobs.NEVER, null, null, data, null),
-                true);
+    /** The request that replaces a job at this position by the record of its progress. */
+    static JobRetirement retirement(DormantSchedule schedule, JobPosition position) {
+        return new JobRetirement(
+                schedule.name(),
+                schedule.progress().schedule(),
+                position,
+                schedule.storedName(),
+                Instant.parse(DeclaredJobs.NEVER),
+                new String(JsonCodec.standard().encode(schedule), StandardCharsets.UTF_8));
     }
 
     /** Empty if there is none, or if it is too old. */

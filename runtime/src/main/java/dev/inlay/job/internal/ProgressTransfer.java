@@ -1,17 +1,16 @@
 package dev.inlay.job.internal;
 
-import dev.inlay.job.internal.Declarations.Declaration;
 import dev.inlay.job.internal.control.ControlCall;
 import dev.inlay.job.internal.control.JobControl;
 import dev.inlay.job.internal.control.JobPosition;
 import dev.inlay.scheduler.Job;
 import dev.inlay.scheduler.JobScheduler;
 import dev.inlay.time.TimeSource;
-import java.time.Duration;
 import java.time.Instant;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Function;
@@ -22,15 +21,22 @@ import reactor.core.publisher.Flux;
 import reactor.core.publisher.Mono;
 
 /**
- * Carries the progress of a declared job over to its successor. The progress is stored before the job is deleted, and is deleted after the
- * successor was created, so a crash in between loses none. Thread-safe.
+ * Carries the progress of a declared job over to its successor. The scheduler exchanges the job for the record of its progress in one step,
+ * so no run comes between the two. The record is deleted after the successor was created, so a crash loses none. Thread-safe.
  */
 final class ProgressTransfer {
 
     private static final Logger LOG = LoggerFactory.getLogger(DeclaredJobs.class);
 
-    /** Longer than it takes to claim a job that is due, and to delete one whose position has been read. */
-    private static final Duration DUE_MARGIN = Duration.ofSeconds(2);
+    /** In one round, for a job that goes on between the read of its position and the exchange. */
+    private static final int RETRIES = 3;
+
+    /** The declaration that continues a schedule. */
+    enum Successor {
+        NONE,
+        SAME_NAME,
+        OTHER_NAME
+    }
 
     private final JobScheduler scheduler;
     private final DormantSchedules dormant;
@@ -48,41 +54,66 @@ final class ProgressTransfer {
     /**
      * Replaces a job by the record of its progress.
      *
-     * @param hasSuccessor whether another declaration continues the schedule
+     * @param formerNames those of its declaration
      * @return false if that has to wait for the end of a run
      */
-    Mono<Boolean> retire(Job job, Declaration declaration, boolean hasSuccessor) {
+    Mono<Boolean> retire(Job job, List<String> formerNames, Successor successor) {
         String name = job.key().name();
-        return position(name).singleOptional().flatMap(position -> {
-            if (position.isPresent() && mustWait(name, position.get())) {
-                return Mono.just(false);
-            }
-            awaited.remove(name);
-            return Mono.justOrEmpty(position)
-                    .map(found ->
-                            new DormantSchedule(name, declaration.formerNames(), progress(job, found), time.now()))
-                    .delayUntil(dormant::put)
-                    .onErrorComplete(DeclaredJobs::isRefusal)
-                    .hasElement()
-                    .delayUntil(isKept -> scheduler.delete(job.key()))
-                    .doOnNext(isKept -> log(name, declaration.schedule(), isKept, hasSuccessor))
-                    .thenReturn(true);
-        });
+        Mono<Boolean> withoutProgress = Mono.defer(() -> scheduler.delete(job.key()))
+                .doOnSuccess(done -> LOG.info(
+                        "Deleted the job '{}', whose schedule is no longer declared: {}", name, job.schedule()))
+                .thenReturn(true);
+        JobControl control = scheduler.extension(JobControl.class);
+        if (control == null) {
+            return withoutProgress;
+        }
+        return Mono.defer(() -> control.call(ControlCall.POSITION, name))
+                .flatMap(position -> mustWait(name, position, successor)
+                        ? Mono.just(false)
+                        : exchange(control, job, formerNames, position).doOnNext(done -> logIfDormant(job, successor)))
+                .switchIfEmpty(isGone(job).filter(Boolean::booleanValue))
+                .repeat(RETRIES)
+                .next()
+                .defaultIfEmpty(false)
+                // Dapr's scheduler and those of earlier releases tell no position, and a name can be too long for a
+                // record.
+                .onErrorResume(DeclaredJobs::isRefusal, refusal -> withoutProgress)
+                .doOnNext(isDone -> {
+                    if (isDone) {
+                        settled(name);
+                    }
+                });
+    }
+
+    /** Whether another instance has retired the job, and perhaps created its successor. */
+    private Mono<Boolean> isGone(Job job) {
+        return Mono.defer(() -> scheduler.get(job.key()))
+                .map(present -> !Objects.equals(present.schedule(), job.schedule()))
+                .defaultIfEmpty(true);
+    }
+
+    /** Empty if the job is no longer at that position. */
+    private Mono<Boolean> exchange(JobControl control, Job job, List<String> formerNames, JobPosition position) {
+        DormantSchedule record =
+                new DormantSchedule(job.key().name(), formerNames, progress(job, position), time.now());
+        return control.call(ControlCall.RETIRE, DormantSchedules.retirement(record, position))
+                .filter(Boolean::booleanValue);
     }
 
     /**
      * Only the end of a run tells whether its due time is done or must be repeated. A job that runs almost all the time would never be
-     * replaced, so a later run is not waited for.
+     * edited, so a later run is not waited for. A rename does wait for it, because only the runs of one name exclude each other.
      */
-    private boolean mustWait(String name, JobPosition position) {
-        return (isRunning(position) || isAboutToRun(position))
-                && awaited.computeIfAbsent(name, first -> position.due()).equals(position.due());
+    private boolean mustWait(String name, JobPosition position, Successor successor) {
+        return isRunning(position)
+                && (successor == Successor.OTHER_NAME
+                        || awaited.computeIfAbsent(name, first -> position.due())
+                                .equals(position.due()));
     }
 
-    /** Another instance could run the job before it is deleted, and the successor would repeat that due time. */
-    private boolean isAboutToRun(JobPosition position) {
-        return scheduler.isShared()
-                && Duration.between(time.now(), position.due()).abs().compareTo(DUE_MARGIN) < 0;
+    /** The job is as it is declared, whichever instance has changed it, so a later change waits for a run again. */
+    void settled(String name) {
+        awaited.remove(name);
     }
 
     /** The only instance applies its declarations before it runs jobs. */
@@ -95,24 +126,14 @@ final class ProgressTransfer {
         return isRunning(position) ? progress.afterRun(time.now()) : progress;
     }
 
-    private static void log(String name, String schedule, boolean isKept, boolean hasSuccessor) {
-        if (!isKept) {
-            LOG.info("Deleted the job '{}', whose schedule is no longer declared: {}", name, schedule);
-        } else if (!hasSuccessor) {
+    private static void logIfDormant(Job job, Successor successor) {
+        if (successor == Successor.NONE) {
             LOG.info(
                     "The job '{}' is dormant, because no instance declares its schedule: {}. It continues if one does within {} days",
-                    name,
-                    schedule,
+                    job.key().name(),
+                    job.schedule(),
                     DormantSchedules.MAX_AGE.toDays());
         }
-    }
-
-    /** Empty if the scheduler does not tell it, as Dapr's and those of earlier releases. */
-    private Mono<JobPosition> position(String name) {
-        JobControl control = scheduler.extension(JobControl.class);
-        return control == null
-                ? Mono.empty()
-                : control.call(ControlCall.POSITION, name).onErrorComplete(DeclaredJobs::isRefusal);
     }
 
     /**
@@ -140,13 +161,6 @@ final class ProgressTransfer {
                             .concatMap(dormant::delete)
                             .then();
                 });
-    }
-
-    /** The declared job with the progress of one that another version has created in the meantime. */
-    Mono<Job> succeeding(Job declared, Job present) {
-        return position(present.key().name())
-                .map(position -> continuing(declared, progress(present, position)))
-                .defaultIfEmpty(declared);
     }
 
     private Job continuing(Job job, @Nullable ScheduleProgress progress) {

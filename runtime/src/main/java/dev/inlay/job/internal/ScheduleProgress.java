@@ -42,7 +42,12 @@ public record ScheduleProgress(String schedule, Instant due, boolean inInitialDe
             return due;
         }
         Duration period = periodOf(successor);
-        if (period == null || !due.isBefore(TriggerRule.NEVER) || (inInitialDelay && !successor.equals(schedule))) {
+        if (period == null) {
+            // A due time that both schedules have could pass before the successor is created.
+            TriggerTimes times = timesOf(successor, now);
+            return times != null && due.equals(times.first()) ? due : null;
+        }
+        if (!due.isBefore(TriggerRule.NEVER) || (inInitialDelay && !successor.equals(schedule))) {
             return null;
         }
         Duration former = periodOf(schedule);

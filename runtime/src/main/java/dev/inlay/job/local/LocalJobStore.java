@@ -387,15 +387,40 @@ final class LocalJobStore implements JobStore {
 
     @Override
     public Mono<QueuedJob> find(String key) {
-        return this.<QueuedJob>locked(() -> {
-            Entry entry = table.get(key);
-            return entry == null
-                    ? null
-                    : new QueuedJob(
-                            messages.trigger(key, entry.generation(), entry.progress()),
-                            table.placeOf(entry),
-                            entry.progress().at());
+        return this.<QueuedJob>locked(() -> queued(key));
+    }
+
+    private @Nullable QueuedJob queued(String key) {
+        Entry entry = table.get(key);
+        return entry == null
+                ? null
+                : new QueuedJob(
+                        messages.trigger(key, entry.generation(), entry.progress()),
+                        table.placeOf(entry),
+                        entry.progress().at());
+    }
+
+    /** The storage has no transactions. The other job is written first, so a crash in between leaves both. */
+    @Override
+    public Mono<Boolean> exchange(QueuedJob found, Trigger other, Any data) {
+        String key = found.trigger().key();
+        Mono<Boolean> remove = locked(() -> {
+            boolean isUnchanged = isUnchanged(found);
+            if (isUnchanged) {
+                table.remove(key);
+            }
+            return isUnchanged;
         });
+        return locked(() -> isUnchanged(found))
+                .filter(Boolean::booleanValue)
+                .flatMap(isUnchanged -> create(other, false, data, true).then(remove))
+                .delayUntil(isRemoved -> isRemoved ? writeDeleted(key) : delete(other.key()))
+                .defaultIfEmpty(false);
+    }
+
+    private boolean isUnchanged(QueuedJob found) {
+        QueuedJob current = queued(found.trigger().key());
+        return current != null && current.isAsFarAs(found);
     }
 
     @Override

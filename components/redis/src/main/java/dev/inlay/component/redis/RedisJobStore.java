@@ -343,6 +343,21 @@ final class RedisJobStore implements JobStore {
     }
 
     @Override
+    public Mono<Boolean> exchange(QueuedJob found, Trigger other, Any data) {
+        Trigger trigger = found.trigger();
+        return script.call(
+                        "exchange",
+                        trigger.key(),
+                        JobEncoding.progress(trigger.generation(), trigger.progress()),
+                        found.isClaimed(),
+                        other.key(),
+                        JobEncoding.time(other.progress().due()),
+                        JobEncoding.body(other, data),
+                        data.toByteArray())
+                .map(ScriptReply::flag);
+    }
+
+    @Override
     public Mono<Backlog> backlog(String target, int limit) {
         return script.call("count", QueueNames.parked(target), QueueNames.ofKeys(target))
                 .map(reply -> {

@@ -361,6 +361,14 @@ function operations.reschedule(key, identity, due)
   add(1)
 end
 
+function operations.exchange(key, progress, wasClaimed, otherKey, at, body, content)
+  local job = find(key)
+  if not job or job.body:sub(1, 48) ~= progress or tostring(job.queue:find('^replica:%d') ~= nil) ~= wasClaimed then return add(0) end
+  delete(job)
+  store({key = otherKey, queue = SCHEDULED, at = at, body = body}, content, find(otherKey))
+  add(1)
+end
+
 -- Lists (see JobListing)
 
 local function listPage(range, cursor, limit, dataBytes)

@@ -357,8 +357,11 @@ public final class InMemoryJobs {
 
         @Override
         public Mono<QueuedJob> find(String key) {
-            return call(() -> rows.get(key))
-                    .map(row -> new QueuedJob(row.trigger(), QueueNames.placeOf(row.queue()), row.dueAt()));
+            return call(() -> rows.get(key)).map(this::queued);
+        }
+
+        private QueuedJob queued(Row row) {
+            return new QueuedJob(row.trigger(), QueueNames.placeOf(row.queue()), row.dueAt());
         }
 
         @Override
@@ -378,6 +381,19 @@ public final class InMemoryJobs {
                                 due,
                                 SCHEDULED,
                                 row.data()));
+                return true;
+            });
+        }
+
+        @Override
+        public Mono<Boolean> exchange(QueuedJob found, Trigger other, Any data) {
+            return call(() -> {
+                Row row = rows.get(found.trigger().key());
+                if (row == null || !queued(row).isAsFarAs(found)) {
+                    return false;
+                }
+                rows.remove(found.trigger().key());
+                rows.put(other.key(), new Row(other, other.progress().due(), SCHEDULED, data));
                 return true;
             });
         }

@@ -53,6 +53,8 @@ public record ControlCall<Q, A>(
     public static final ControlCall<String, JobPosition> POSITION =
             new ControlCall<>("Position", String.class, JobPosition.class, JobPosition::read);
 
+    public static final ControlCall<JobRetirement, Boolean> RETIRE =
+            new ControlCall<>("Retire", JobRetirement.class, Boolean.class, JobRetirement::execute);
     public static final ControlCall<Follower.Query, Follower> FOLLOWER =
             new ControlCall<>("Follower", Follower.Query.class, Follower.class, Follower::read);
     public static final ControlCall<String, String[]> STORED_METHODS = new ControlCall<>(
@@ -99,7 +101,8 @@ public record ControlCall<Q, A>(
             REPLACE_CONTRACT,
             FOLLOWER,
             STORED_METHODS,
-            POSITION);
+            POSITION,
+            RETIRE);
 
     public Mono<A> execute(ApplicationStore store, Q request) {
         return Mono.defer(() -> operation.apply(store, request));

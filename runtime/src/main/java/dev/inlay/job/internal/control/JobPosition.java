@@ -15,10 +15,11 @@ public record JobPosition(Instant due, int triggered, boolean isClaimed) {
 
     /** Empty if there is no such job. */
     static Mono<JobPosition> read(ApplicationStore store, String name) {
-        return store.find(name)
-                .map(job -> new JobPosition(
-                        job.trigger().progress().due(),
-                        job.trigger().progress().triggered(),
-                        job.place() == QueuedJob.Place.CLAIMED));
+        return store.find(name).map(JobPosition::of);
+    }
+
+    static JobPosition of(QueuedJob job) {
+        return new JobPosition(
+                job.trigger().progress().due(), job.trigger().progress().triggered(), job.isClaimed());
     }
 }

@@ -1,6 +1,7 @@
 package dev.inlay.job.internal.sql;
 
 import com.google.protobuf.Any;
+import dev.inlay.internal.sql.Row;
 import dev.inlay.internal.sql.Session;
 import dev.inlay.job.internal.store.KeyRange;
 import dev.inlay.job.internal.store.ListTooLongException;
@@ -36,6 +37,7 @@ public final class JobStatements {
     private final String list;
     private final String page;
     private final String delete;
+    private final String deleteUnchanged;
 
     public JobStatements(JobScope scope) {
         this.scope = scope;
@@ -53,6 +55,7 @@ public final class JobStatements {
         this.page = "select " + JobRows.TRIGGER + " from " + scope.jobs()
                 + " where job_key > ? and job_key < ? order by job_key limit ?";
         this.delete = "delete" + withKey;
+        this.deleteUnchanged = "delete from " + scope.jobs() + JobRows.ifInQueue(rows.dialect());
     }
 
     Update create(Trigger first, Supplier<String> queue, @Nullable Any data, boolean overwrite) {
@@ -89,14 +92,31 @@ public final class JobStatements {
                 getWithProgress, row -> combine.apply(rows.trigger(row), JobRows.data(row)), scope.stored(key)));
     }
 
+    /** The job can move after the query, so the deletion repeats the condition. */
+    boolean deleteUnchanged(Session session, QueuedJob found) throws SQLException {
+        Trigger trigger = found.trigger();
+        Optional<String> queue = session
+                .query(
+                        find,
+                        row -> queued(row).isAsFarAs(found)
+                                ? Optional.of(scope.key(row, "queue"))
+                                : Optional.<String>empty(),
+                        scope.stored(trigger.key()))
+                .stream()
+                .flatMap(Optional::stream)
+                .findFirst();
+        return queue.isPresent() && session.update(deleteUnchanged, rows.inQueue(trigger, queue.get())) > 0;
+    }
+
     @Nullable QueuedJob find(Session session, String key) throws SQLException {
-        return session.queryFirst(
-                find,
-                row -> new QueuedJob(
-                        rows.trigger(row),
-                        QueueNames.placeOf(scope.key(row, "queue")),
-                        Micros.toInstant(row.require("due_at", Long.class))),
-                scope.stored(key));
+        return session.queryFirst(find, this::queued, scope.stored(key));
+    }
+
+    private QueuedJob queued(Row row) {
+        return new QueuedJob(
+                rows.trigger(row),
+                QueueNames.placeOf(scope.key(row, "queue")),
+                Micros.toInstant(row.require("due_at", Long.class)));
     }
 
     List<NamedJob> list(Session session, String prefix) throws SQLException {

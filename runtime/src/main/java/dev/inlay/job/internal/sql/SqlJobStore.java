@@ -247,6 +247,21 @@ public class SqlJobStore implements JobStore {
     }
 
     @Override
+    public Mono<Boolean> exchange(QueuedJob found, Trigger other, Any data) {
+        Update create = jobs.create(other, () -> JobRows.SCHEDULED, data, true);
+        return floors.lowerAfter(
+                writes.transaction(session -> {
+                    boolean isDeleted = jobs.deleteUnchanged(session, found);
+                    if (isDeleted) {
+                        create.execute(session);
+                    }
+                    return isDeleted;
+                }),
+                JobRows.SCHEDULED,
+                Micros.of(other.progress().due()));
+    }
+
+    @Override
     public Mono<Backlog> backlog(String target, int limit) {
         return database.read(session ->
                         claims.backlog(session, target, limit).plus(keys.backlog(session, target, limit), limit))

@@ -181,6 +181,14 @@ public interface JobStore {
     /** Gives a scheduled job another due time. Returns false if it is in another queue by now, or has made progress. */
     Mono<Boolean> reschedule(Trigger trigger, Instant due);
 
+    /**
+     * Deletes a job, and schedules another one in place of any with its own key. Does both or neither.
+     *
+     * @param found as {@link #find} has returned it
+     * @return false if the job has been replaced, has made progress, or has been claimed or released since
+     */
+    Mono<Boolean> exchange(QueuedJob found, Trigger other, Any data);
+
     /** How many triggers are parked for a target, and for its concurrency keys. */
     Mono<Long> countParked(String target);
 

@@ -174,6 +174,37 @@ public abstract class JobStoreRules {
     }
 
     @Test
+    void exchangesAJobOnlyIfItHasNotGoneOnSinceItWasFound() throws Exception {
+        JobStore other = connect();
+        Trigger record = app("record", LATER);
+        String key = stored("order", NOW).key();
+        QueuedJob waiting = get(other.find(key));
+
+        Trigger claimed = get(store.claimDue(NOW, 1)).triggers().get(0);
+        QueuedJob running = get(other.find(key));
+        assertThat(get(other.exchange(waiting, record, DATA))).as("claimed").isFalse();
+        run(store.finish(claimed, new NextAttempt(new Progress(NOW, NOW, 1, 0), NOW)));
+        assertThat(get(other.exchange(waiting, record, DATA))).as("done").isFalse();
+        claim(store, 1);
+        assertThat(get(other.exchange(running, record, DATA))).as("next run").isFalse();
+        stored("order", NOW);
+        assertThat(get(other.exchange(waiting, record, DATA))).as("replaced").isFalse();
+        assertThat(store.get(record.key()).blockOptional(LIMIT)).isEmpty();
+
+        assertThat(get(other.exchange(get(other.find(key)), record, DATA))).isTrue();
+        assertThat(store.get(key).blockOptional(LIMIT)).isEmpty();
+        stored("order", NOW);
+        claim(store, 1);
+        Trigger later = app("record", LATER);
+        assertThat(get(other.exchange(get(other.find(key)), later, DATA))).isTrue();
+
+        assertThat(get(store.get(record.key())).getJob().getData()).isEqualTo(DATA);
+        assertThat(get(store.claimDue(LATER, 10)).triggers())
+                .extracting(Trigger::generation)
+                .containsExactly(later.generation());
+    }
+
+    @Test
     void ignoresTheEndOfATriggerWhoseJobHasBeenReplaced() {
         stored("order", NOW);
         Trigger claimed = get(store.claimDue(NOW, 1)).triggers().get(0);

@@ -8,6 +8,10 @@ import dev.inlay.component.AppIdentity;
 import dev.inlay.internal.schedule.JobNotFoundException;
 import dev.inlay.internal.schedule.Retention;
 import dev.inlay.internal.schedule.UndeliveredException;
+import dev.inlay.job.internal.DeclaredJobs;
+import dev.inlay.job.internal.DormantSchedules;
+import dev.inlay.job.internal.control.ControlCall;
+import dev.inlay.job.internal.control.JobControl;
 import dev.inlay.scheduler.DueJob;
 import dev.inlay.scheduler.FailedTrigger;
 import dev.inlay.scheduler.FailedTriggers;
@@ -25,6 +29,7 @@ import java.sql.SQLException;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.Callable;
@@ -176,6 +181,26 @@ public abstract class SchedulerContract {
         until(() -> !exists(EXPIRE));
 
         assertThat(triggersOf(REPORT)).isEqualTo(1);
+    }
+
+    @Test
+    void anEditOfADeclaredScheduleKeepsItsProgress() {
+        Instant hourly = declare("@every 1h");
+
+        assertThat(declare("@every 3h")).isEqualTo(hourly.plus(Duration.ofHours(2)));
+        assertThat(exists(new JobKey(JobTarget.APPLICATION, DormantSchedules.PREFIX + REPORT.name())))
+                .isFalse();
+    }
+
+    /** Starts and stops an instance with this schedule, and returns the next due time. */
+    private Instant declare(String schedule) {
+        DeclaredJobs instance = new DeclaredJobs(scheduler, time);
+        instance.start(Map.of(REPORT.name(), schedule)).block(LIMIT);
+        instance.stop();
+        JobControl control = Objects.requireNonNull(scheduler.extension(JobControl.class));
+        return Objects.requireNonNull(
+                        control.call(ControlCall.POSITION, REPORT.name()).block(LIMIT))
+                .due();
     }
 
     @Test

@@ -256,12 +256,15 @@ final class ComponentRelay {
         return byKey.values();
     }
 
-    /** The first failure ends it. */
+    /** The first failure ends it, and so does the loss of the lease: a late copy would undo what later changes of a job have done. */
     private Flux<StoredEvent> publishInOrder(List<StoredEvent> events) {
         return Flux.fromIterable(JobChangeGroups.of(events))
-                .concatMap(group -> group.size() == 1
-                        ? publish(group.get(0))
-                        : Flux.fromIterable(group).flatMapDelayError(this::publish, OutboxTable.BATCH, 1))
+                .takeWhile(group -> lease.isHeld())
+                .concatMap(
+                        group -> group.size() == 1
+                                ? publish(group.get(0))
+                                : Flux.fromIterable(group).flatMapDelayError(this::publish, OutboxTable.BATCH, 1),
+                        0)
                 .onErrorComplete()
                 .doOnTerminate(() -> inProgress.remove(events.get(0).id()));
     }

@@ -59,6 +59,20 @@ class MethodQueueSimulationTests {
         assertThat(cluster.mostRunningPerKey()).isEqualTo(limitPerKey);
     }
 
+    @ParameterizedTest
+    @ValueSource(ints = {1, 2, 3})
+    void aJobThatEveryReplicaSchedulesAgainDoesNotRunBesideItself(int seed) {
+        SimulatedCluster cluster = new SimulatedCluster(seed);
+        Random random = new Random(seed);
+
+        withFaults(cluster, random, mail(4, 0), first -> backlog(cluster, first, 0), replica -> {
+            replica.create("mail-1", "shop", Job.newBuilder().setDueTime("0s").build());
+        });
+
+        assertThat(cluster.deliveries("mail-1")).hasSizeGreaterThan(20);
+        assertThat(cluster.mostRunning()).isOne();
+    }
+
     @Test
     void aTaskWaitsForNoBacklogOfAnotherKeyOrWithoutAKey() {
         SimulatedCluster cluster = new SimulatedCluster(1);
@@ -89,6 +103,16 @@ class MethodQueueSimulationTests {
     /** Three replicas work off a backlog. */
     private static void withFaults(
             SimulatedCluster cluster, Random random, MethodOffer method, Consumer<SimulatedCluster.Replica> fill) {
+        withFaults(cluster, random, method, fill, replica -> {});
+    }
+
+    /** @param afterFault gets the replica of each fault, or its successor */
+    private static void withFaults(
+            SimulatedCluster cluster,
+            Random random,
+            MethodOffer method,
+            Consumer<SimulatedCluster.Replica> fill,
+            Consumer<SimulatedCluster.Replica> afterFault) {
         List<SimulatedCluster.Replica> replicas = new ArrayList<>();
         for (int i = 0; i < 3; i++) {
             replicas.add(cluster.replica("first-" + i));
@@ -107,6 +131,7 @@ class MethodQueueSimulationTests {
                 replicas.set(index, cluster.replica("next-" + step));
                 replicas.get(index).connect("shop", method);
             }
+            afterFault.accept(replicas.get(index));
             cluster.run(Duration.ofMillis(random.nextInt(600)));
         }
         cluster.run(Duration.ofSeconds(70));

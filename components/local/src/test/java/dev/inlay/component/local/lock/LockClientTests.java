@@ -4,6 +4,7 @@ import static dev.inlay.testkit.component.Calls.await;
 import static dev.inlay.testkit.component.Calls.failureOf;
 import static dev.inlay.testkit.component.Calls.result;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.inlay.InlayRuntime;
@@ -292,6 +293,25 @@ class LockClientTests {
         pass(1);
 
         assertThat(held).isCompletedWithValueMatching(lock -> lock != null && lock.isHeld());
+    }
+
+    @Test
+    void aBlockingWithLockLetsItsCodeEndAndThenReportsTheLoss() {
+        AtomicBoolean hasEnded = new AtomicBoolean();
+
+        assertThatExceptionOfType(InlayException.class)
+                .isThrownBy(() -> locks.blocking().withLock("report", Duration.ZERO, held -> {
+                    server.clear();
+                    pass(10);
+                    assertThat(held.isHeld()).isFalse();
+                    assertThat(Thread.currentThread().isInterrupted()).isFalse();
+                    result(server.tryLock("lock||shop||report", "next", LEASE));
+                    return hasEnded.getAndSet(true);
+                }))
+                .matches(error -> error.code() == LockError.LOST);
+
+        assertThat(hasEnded).isTrue();
+        assertThat(result(server.unlock("lock||shop||report", "next"))).isEqualTo(UnlockStatus.SUCCESS);
     }
 
     @Test

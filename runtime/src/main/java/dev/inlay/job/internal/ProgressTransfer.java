@@ -75,8 +75,7 @@ final class ProgressTransfer {
                 .repeat(RETRIES)
                 .next()
                 .defaultIfEmpty(false)
-                // Dapr's scheduler and those of earlier releases tell no position, and a name can be too long for a
-                // record.
+                // Other schedulers tell no position, and a name can be too long for a record.
                 .onErrorResume(DeclaredJobs::isRefusal, refusal -> withoutProgress)
                 .doOnNext(isDone -> {
                     if (isDone) {

@@ -46,6 +46,15 @@ class RunRulesTests {
     }
 
     @Test
+    void aMethodWithoutATimeoutTakesAsLongAsItNeeds() {
+        String name = jobs.enqueue(Workshop.class, Workshop::dry);
+        time.advance(Duration.ofHours(5));
+
+        assertThat(calls).containsExactly("dry at 7200");
+        assertThat(jobs.runs(name, 5)).hasSize(1);
+    }
+
+    @Test
     void aRetryWaitsForTheRunThatIgnoresItsInterrupt() {
         String name = jobs.enqueue(Workshop.class, Workshop::ignoreInterrupt);
         time.advance(Duration.ofMinutes(5));

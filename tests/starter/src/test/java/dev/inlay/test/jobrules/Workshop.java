@@ -53,6 +53,12 @@ class Workshop {
         time.sleep(Duration.ofMinutes(1));
     }
 
+    @Durable
+    void dry() throws InterruptedException {
+        time.sleep(Duration.ofHours(2));
+        note("dry");
+    }
+
     @Durable(concurrency = 1)
     void makeInTurn(int item) {
         note(String.valueOf(item));

@@ -9,6 +9,7 @@ import dev.inlay.component.LogLines;
 import dev.inlay.internal.schedule.JobNotFoundException;
 import dev.inlay.internal.schedule.Outcome;
 import dev.inlay.internal.schedule.TriggerLog;
+import dev.inlay.job.internal.delivery.TriggerClaim;
 import dev.inlay.job.remote.internal.ExtraFields;
 import dev.inlay.protocol.internal.scheduler.WatchJobsRequest;
 import dev.inlay.protocol.internal.scheduler.WatchJobsRequestResultStatus;
@@ -20,12 +21,16 @@ import io.grpc.Channel;
 import io.grpc.ClientCall;
 import io.grpc.Metadata;
 import io.grpc.MethodDescriptor;
+import io.grpc.Status;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
+import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import reactor.core.Disposable;
+import reactor.core.publisher.Mono;
 import reactor.core.publisher.Sinks;
 
 class JobStreamTests {
@@ -72,6 +77,7 @@ class JobStreamTests {
 
     private final Backlog backlog = new Backlog();
     private final List<Sinks.Empty<Void>> deliveries = new ArrayList<>();
+    private final List<TriggerClaim> claims = new ArrayList<>();
     private final List<String> failed = new ArrayList<>();
 
     private Disposable open() {
@@ -80,7 +86,10 @@ class JobStreamTests {
         handlers.startJobs(job -> {
             Sinks.Empty<Void> end = Sinks.empty();
             deliveries.add(end);
-            return end.asMono();
+            return Mono.deferContextual(context -> {
+                claims.add(context.get(TriggerClaim.class));
+                return end.asMono();
+            });
         });
         Channel scheduler = new Channel() {
             @Override
@@ -96,6 +105,7 @@ class JobStreamTests {
         };
         TriggerLog log = new TriggerLog(TimeSource.system());
         return JobStream.open(scheduler, WatchJobsRequest.getDefaultInstance(), handlers, log, 2500, () -> {})
+                .onErrorComplete()
                 .subscribe();
     }
 
@@ -106,6 +116,18 @@ class JobStreamTests {
         backlog.sendRequested();
 
         assertThat(deliveries).isEmpty();
+    }
+
+    @Test
+    void aRunLosesItsClaimWhenTheConnectionBreaks() {
+        open();
+        backlog.sendRequested();
+        CompletableFuture<Void> lost = claims.get(0).lost().toFuture();
+        assertThat(lost).isNotDone();
+
+        Objects.requireNonNull(backlog.stream).onClose(Status.UNAVAILABLE, new Metadata());
+
+        assertThat(lost).succeedsWithin(Duration.ofSeconds(30));
     }
 
     @Test

@@ -39,6 +39,7 @@ import dev.inlay.scheduler.JobSchedulerException;
 import dev.inlay.scheduler.JobTarget;
 import java.lang.reflect.Proxy;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.Collections;
 import java.util.List;
 import java.util.Objects;
@@ -152,6 +153,21 @@ public abstract class TaskKeyContract extends TaskSearchContract {
         gate.tryEmitEmpty();
         until(() -> calls.size() == 13);
         assertThat(most).hasValue(2);
+    }
+
+    @Test
+    void theTasksOfAKeyStartInTheOrderOfTheirDueTimes() {
+        startShop(policy(1, 1), text -> Mono.empty());
+        tasks.pause("sync");
+        Instant start = time.now().minusSeconds(10);
+        for (int second : List.of(3, 1, 4, 2)) {
+            submit("at " + second, TaskOptions.at(start.plusSeconds(second)).withConcurrencyKey("tea"));
+        }
+
+        tasks.resume("sync");
+
+        until(() -> calls.size() == 4);
+        assertThat(calls).containsExactly("at 1", "at 2", "at 3", "at 4");
     }
 
     @Test

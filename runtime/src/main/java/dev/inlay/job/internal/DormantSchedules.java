@@ -8,6 +8,7 @@ import dev.inlay.job.internal.control.JobEntry;
 import dev.inlay.job.internal.control.JobPosition;
 import dev.inlay.job.internal.control.JobRetirement;
 import dev.inlay.job.internal.control.JobSearch;
+import dev.inlay.job.internal.store.RecordJob;
 import dev.inlay.scheduler.JobScheduler;
 import dev.inlay.time.TimeSource;
 import java.nio.charset.StandardCharsets;
@@ -49,9 +50,10 @@ public final class DormantSchedules {
                 schedule.name(),
                 schedule.progress().schedule(),
                 position,
-                schedule.storedName(),
-                Instant.parse(DeclaredJobs.NEVER),
-                new String(JsonCodec.standard().encode(schedule), StandardCharsets.UTF_8));
+                new RecordJob(
+                        schedule.storedName(),
+                        Instant.parse(DeclaredJobs.NEVER),
+                        new String(JsonCodec.standard().encode(schedule), StandardCharsets.UTF_8)));
     }
 
     /** Empty if there is none, or if it is too old. */

@@ -77,7 +77,7 @@ public final class DeclaredRetention {
     private void warn(RetentionRules rules, Throwable error) {
         boolean hasNoScheduler = error instanceof JobSchedulerException failure
                 && failure.reason() == JobSchedulerException.Reason.DISABLED;
-        if (!rules.isDefault() && !hasNoScheduler && !hasWarned.getAndSet(true)) {
+        if (!rules.hasOnlyDefaults() && !hasNoScheduler && !hasWarned.getAndSet(true)) {
             LOG.warn("inlay.jobs.failed-retention and failedRetention have no effect: {}", ErrorMessages.of(error));
         }
     }

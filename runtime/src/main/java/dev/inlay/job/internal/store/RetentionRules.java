@@ -65,7 +65,8 @@ public record RetentionRules(Rule standard, Map<String, Rule> methods) {
         return methods.getOrDefault(method, standard);
     }
 
-    public boolean isDefault() {
+    /** Not named like a getter, which would become a field of the stored JSON. */
+    public boolean hasOnlyDefaults() {
         return standard.equals(Rule.DEFAULT) && methods.values().stream().allMatch(Rule.DEFAULT::equals);
     }
 

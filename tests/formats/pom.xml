@@ -58,11 +58,11 @@
       <artifactId>logback-classic</artifactId>
       <scope>test</scope>
     </dependency>
-    <!-- The open workflows of a release continue in an application with a database. -->
+    <!-- The open workflows of a release continue in an application with a database. The tests of the outbox start one of these, too. -->
     <dependency>
       <groupId>dev.inlay</groupId>
       <artifactId>${application.starter}-slim</artifactId>
-      <scope>test</scope>
+      <scope>provided</scope>
     </dependency>
     <dependency>
       <groupId>dev.inlay</groupId>
@@ -72,7 +72,7 @@
     <dependency>
       <groupId>org.springframework.boot</groupId>
       <artifactId>spring-boot-starter-jdbc</artifactId>
-      <scope>test</scope>
+      <scope>provided</scope>
     </dependency>
     <dependency>
       <groupId>com.h2database</groupId>

@@ -19,6 +19,15 @@ public record Fixture(String name) {
         return Files.readString(Path.of("../formats/fixtures", name));
     }
 
+    /** For a fixture that has a name, a space and a stored text in each line. */
+    public String entry(String entry) throws IOException {
+        return text().lines()
+                .filter(line -> line.startsWith(entry + " "))
+                .map(line -> line.substring(entry.length() + 1))
+                .findFirst()
+                .orElseThrow();
+    }
+
     /** Executes its SQL statements. */
     public void loadInto(Connection database) throws IOException, SQLException {
         try (Statement statement = database.createStatement()) {

@@ -10,7 +10,6 @@ import dev.inlay.InlayRuntimes;
 import dev.inlay.RuntimeOptions;
 import dev.inlay.app.AppHealth;
 import dev.inlay.cluster.ClusterSettings;
-import dev.inlay.cluster.internal.ClusterStore;
 import dev.inlay.component.ComponentFactory;
 import dev.inlay.component.ComponentManifest;
 import dev.inlay.component.ResourceSource;
@@ -23,10 +22,7 @@ import dev.inlay.job.ScheduledJob;
 import dev.inlay.job.internal.control.ControlCall;
 import dev.inlay.job.internal.control.StartRate;
 import dev.inlay.job.internal.run.JobRegistry;
-import dev.inlay.job.internal.store.JobStore;
-import dev.inlay.job.internal.store.Replica;
 import dev.inlay.job.internal.trigger.TaskNames;
-import dev.inlay.testkit.component.TestManifest;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayDeque;
@@ -155,7 +151,7 @@ public abstract class StoredClusterTasksKit {
 
     final InlayRuntime memberAt(String time) throws Exception {
         Map<String, String> metadata = load();
-        expelWriter(metadata);
+        KilledWriter.expel(factory(), metadata, "sales");
         InlayRuntime member = InlayRuntimes.builder(RuntimeOptions.of("shop")
                         .withNamespace("sales")
                         .withHostAddress("127.0.0.1")
@@ -170,20 +166,5 @@ public abstract class StoredClusterTasksKit {
                 .build();
         closings.push(Mono.defer(member::stop));
         return member;
-    }
-
-    /** Otherwise the member would wait for the lease of the writer to end. */
-    private void expelWriter(Map<String, String> metadata) {
-        ClusterStore store = TestManifest.of(factory()).with(metadata).create(ClusterStore.class);
-        closings.push(Mono.defer(store::close));
-        store.init().block(LIMIT);
-        JobStore jobs = store.jobs("sales", "shop");
-        Replica own = requireNonNull(jobs.join("next", "").block(LIMIT));
-        jobs.renew()
-                .flatMapIterable(all -> all)
-                .filter(replica -> !replica.isSameRun(own))
-                .concatMap(jobs::expel)
-                .blockLast(LIMIT);
-        jobs.leave().block(LIMIT);
     }
 }

@@ -22,13 +22,7 @@ class StoredTaskOptionsTests {
     private static final String METHOD = "app||default||shop||#Mails.send";
 
     private static String entry(String name) throws IOException {
-        return new Fixture("after-29c4e4d7/task-options.txt")
-                .text()
-                .lines()
-                .filter(line -> line.startsWith(name + " "))
-                .map(line -> line.substring(name.length() + 1))
-                .findFirst()
-                .orElseThrow();
+        return new Fixture("after-29c4e4d7/task-options.txt").entry(name);
     }
 
     @Test

@@ -1,0 +1,56 @@
+package dev.inlay.formats.bakery;
+
+import dev.inlay.formats.StoppedClock;
+import dev.inlay.spring.InlayRuntimeCustomizer;
+import java.nio.file.Path;
+import java.time.Clock;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.stream.Stream;
+import org.springframework.boot.SpringBootConfiguration;
+import org.springframework.boot.WebApplicationType;
+import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
+import org.springframework.boot.builder.SpringApplicationBuilder;
+import org.springframework.context.ConfigurableApplicationContext;
+import org.springframework.context.annotation.Import;
+
+@SpringBootConfiguration(proxyBeanMethods = false)
+@EnableAutoConfiguration(
+        excludeName = {
+            "org.springframework.boot.autoconfigure.r2dbc.R2dbcAutoConfiguration",
+            "org.springframework.boot.r2dbc.autoconfigure.R2dbcAutoConfiguration",
+            "org.springframework.boot.autoconfigure.orm.jpa.HibernateJpaAutoConfiguration",
+            "org.springframework.boot.hibernate.autoconfigure.HibernateJpaAutoConfiguration"
+        })
+@Import({Calls.class, Oven.class})
+class Bakery {
+
+    /**
+     * The writer had {@code inlay.defaults=3}. With version 2, only the stored data can say that handlers exclude each other, that a run is
+     * strict, and for how long failed tasks are kept.
+     */
+    static ConfigurableApplicationContext start(Path home, String time, List<String> stores) {
+        // The clock must run, because a job is postponed for a moment while the writer seems to be running it.
+        Clock running = Clock.offset(Clock.systemUTC(), Duration.between(Instant.now(), Instant.parse(time)));
+        InlayRuntimeCustomizer clock =
+                runtime -> runtime.time(StoppedClock.at(time).withClock(running::instant));
+        Stream<String> common = Stream.of(
+                "--spring.application.name=shop",
+                "--spring.main.banner-mode=off",
+                "--spring.data.jpa.repositories.enabled=false",
+                "--HOME=" + home,
+                "--inlay.isolated=false",
+                "--inlay.host-address=127.0.0.1",
+                "--inlay.defaults=2",
+                "--inlay.contract.strict=true",
+                // The inbox deletes its ids by the real clock.
+                "--inlay.inbox.retention=36500d",
+                "--inlay.background.keep-alive=false",
+                "--inlay.background.context.mdc=tenant");
+        return new SpringApplicationBuilder(Bakery.class)
+                .web(WebApplicationType.NONE)
+                .initializers(context -> context.getBeanFactory().registerSingleton("clock", clock))
+                .run(Stream.concat(common, stores.stream()).toArray(String[]::new));
+    }
+}

@@ -68,7 +68,7 @@ public class InlayJacksonAutoConfiguration {
 
         @Override
         protected @Nullable Object read(byte[] json, Type type) throws Exception {
-            return mapper.readValue(json, mapper.constructType(type));
+            return Jackson3LongStrings.read(mapper, json, mapper.constructType(type));
         }
 
         @Override

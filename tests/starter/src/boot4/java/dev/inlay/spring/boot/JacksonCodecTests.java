@@ -32,7 +32,7 @@ class JacksonCodecTests {
     }
 
     @Test
-    void readsStringsLongerThanTheLimitOfJackson2() {
+    void readsStringsLongerThanTheLimitInSpringBoot40() {
         int length = 20_000_001;
         String json = "\"" + "a".repeat(length) + "\"";
         application.run(context -> assertThat(context.getBean(JsonCodec.class)

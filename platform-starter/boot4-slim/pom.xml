@@ -14,7 +14,7 @@
 
   <properties>
     <spring-boot.version>${spring-boot4.version}</spring-boot.version>
-    <!-- That of Spring Boot 4.0.0, so that the compiler refuses a later method. LinkageTests checks the other end of the range. -->
+    <!-- That of Spring Boot 4.0.0, so that the compiler refuses a later method. -->
     <oldest-jackson3.version>3.0.2</oldest-jackson3.version>
   </properties>
 

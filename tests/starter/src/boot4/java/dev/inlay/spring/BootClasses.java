@@ -2,6 +2,7 @@ package dev.inlay.spring;
 
 import dev.inlay.spring.health.ComponentHealth;
 import io.lettuce.core.resource.ClientResources;
+import java.lang.reflect.Constructor;
 import java.time.Duration;
 import java.util.Map;
 import java.util.Objects;
@@ -9,7 +10,6 @@ import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import org.springframework.aot.generate.DefaultGenerationContext;
 import org.springframework.aot.generate.GeneratedFiles;
-import org.springframework.aot.generate.NameGenerator;
 import org.springframework.boot.data.redis.autoconfigure.ClientResourcesBuilderCustomizer;
 import org.springframework.boot.data.redis.autoconfigure.DataRedisAutoConfiguration;
 import org.springframework.boot.data.redis.autoconfigure.DataRedisConnectionDetails;
@@ -37,7 +37,21 @@ public final class BootClasses {
 
     /** Returns a context for ahead-of-time processing. */
     public static DefaultGenerationContext generationContext(GeneratedFiles files) {
-        return new DefaultGenerationContext(new NameGenerator(ClassName.get("test", "Application")), files);
+        // By reflection, because Spring 7.1 has renamed the class of the first parameter.
+        for (Constructor<?> constructor : DefaultGenerationContext.class.getConstructors()) {
+            if (constructor.getParameterCount() == 2) {
+                try {
+                    Object names = constructor
+                            .getParameterTypes()[0]
+                            .getConstructor(ClassName.class)
+                            .newInstance(ClassName.get("test", "Application"));
+                    return (DefaultGenerationContext) constructor.newInstance(names, files);
+                } catch (ReflectiveOperationException e) {
+                    throw new LinkageError(e.getMessage(), e);
+                }
+            }
+        }
+        throw new LinkageError("DefaultGenerationContext has no constructor with two parameters");
     }
 
     /** Returns the health of each component. */

@@ -8,13 +8,21 @@ import com.tngtech.archunit.core.domain.JavaClasses;
 import com.tngtech.archunit.core.importer.ClassFileImporter;
 import com.tngtech.archunit.core.importer.ImportOption.DoNotIncludeTests;
 import java.util.List;
+import java.util.Set;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
- * Inlay's jars are compiled with the libraries of Spring Boot 3.5 and used with those of Spring Boot 4, where a missing
- * method would only be noticed when it is called.
+ * Inlay's jars are compiled with one version of each library and used with older and newer ones, where a missing method would only be
+ * noticed when it is called. CI runs this test at both ends of each generation of Spring Boot.
  */
+@Tag("slow")
 class LinkageTests {
+
+    /** Their callers catch the error. */
+    private static final Set<String> OPTIONAL = Set.of(
+            "io.netty.handler.codec.http.HttpDecoderConfig.setStrictLineParsing(boolean)",
+            "io.netty.handler.codec.http.HttpDecoderConfig.setUseRfc9112TransferEncoding(boolean)");
 
     @Test
     void theLibrariesOfTheApplicationHaveAllMethodsThatInlayCalls() {
@@ -33,6 +41,7 @@ class LinkageTests {
                 .filter(target -> !target.getOwner().getPackageName().startsWith("java."))
                 .filter(target -> target.resolveMember().isEmpty())
                 .map(CodeUnitAccessTarget::getFullName)
+                .filter(name -> !OPTIONAL.contains(name))
                 .distinct()
                 .toList();
 

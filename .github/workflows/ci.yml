@@ -35,7 +35,7 @@ jobs:
       matrix:
         steps: >-
           ${{ fromJSON((github.ref_type == 'tag' || (github.event_name != 'push' && github.event_name != 'pull_request'))
-          && '["verify samples", "lint site", "slow", "integration", "smoke tutorial gradle browser", "boot4 oldest-boot"]' || '[""]') }}
+          && '["verify samples", "lint site", "slow", "integration", "smoke tutorial gradle browser", "boot4 oldest"]' || '[""]') }}
     env:
       LANG: C.UTF-8
     steps:

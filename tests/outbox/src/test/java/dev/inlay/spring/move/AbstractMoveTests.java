@@ -109,4 +109,10 @@ abstract class AbstractMoveTests {
         assertThat(runs("event"))
                 .isEqualTo(IntStream.range(0, count).mapToObj(n -> "event " + n).toList());
     }
+
+    /** Without a subscription, the broker would create its tables only at its first use. */
+    void createTables(Database database) {
+        start(database.cluster(), "shop.listens=false", "inlay.start.components=all")
+                .close();
+    }
 }

@@ -88,7 +88,7 @@ class MoveFromAnotherHostTests extends AbstractMoveTests {
         assertThatThrownBy(() -> MovingShop.start(MovingShop.arguments(otherHome, eventsAlone)))
                 .hasStackTraceContaining(lack);
 
-        start(database.cluster(), "shop.listens=false").close();
+        createTables(database);
         database.jdbc().execute("alter table inlay_pubsub_messages add constraint full_disk check (id <= 1)");
         assertThatThrownBy(() -> move(Source.REDIS, database)).hasStackTraceContaining("full_disk");
         database.jdbc().execute("alter table inlay_pubsub_messages drop constraint full_disk");

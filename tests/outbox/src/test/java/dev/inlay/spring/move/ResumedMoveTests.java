@@ -126,6 +126,7 @@ class ResumedMoveTests extends AbstractMoveTests {
         }
         start(database.cluster(), "shop.listens=false").close();
         assertThat(output).contains("Events wait for this application in " + home);
+        createTables(database);
         database.jdbc().execute("alter table inlay_pubsub_messages add constraint full_disk check (id <= 3)");
 
         assertThatThrownBy(() -> move(Source.FILE, database)).hasStackTraceContaining("full_disk");
@@ -146,7 +147,7 @@ class ResumedMoveTests extends AbstractMoveTests {
         Database database = Server.POSTGRESQL.create();
         leaveEvents(Source.REDIS, 0, 2);
         leaveEvents(Source.REDIS_ONLY, 2, 5);
-        start(database.cluster(), "shop.listens=false").close();
+        createTables(database);
         database.jdbc().execute("alter table inlay_pubsub_messages add constraint full_disk check (id <= 3)");
         assertThatThrownBy(() -> move(Source.REDIS, database)).hasStackTraceContaining("full_disk");
         assertThat(database.count("inlay_pubsub_messages")).isEqualTo(3);

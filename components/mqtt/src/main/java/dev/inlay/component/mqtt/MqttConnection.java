@@ -59,6 +59,7 @@ final class MqttConnection {
     private final Sinks.One<IOException> end = Sinks.one();
     private volatile boolean hasEnded;
     private volatile boolean isClosing;
+    private volatile boolean isDropped;
     private volatile @Nullable ClientChannel channel;
 
     MqttConnection(MqttServer server, MqttSettings settings, TimeSource time, String clientId) {
@@ -164,7 +165,7 @@ final class MqttConnection {
     }
 
     boolean isUsable() {
-        return !hasEnded && !isClosing;
+        return !hasEnded && !isClosing && !isDropped;
     }
 
     private MqttQos qos() {
@@ -215,8 +216,9 @@ final class MqttConnection {
         }
     }
 
-    /** Ends the connection without a word. */
+    /** Ends the connection without a word. The client reports the end later, and no new call must get the connection until then. */
     void drop() {
+        isDropped = true;
         ClientChannel open = channel;
         if (open != null) {
             open.close();
@@ -232,7 +234,8 @@ final class MqttConnection {
         return end.asMono().then().timeout(CLOSE_LIMIT, Mono.empty(), time.scheduler());
     }
 
+    /** A cancellation reaches only the copy, so the call goes on, and Reactor does not log its later failure as a dropped error. */
     private static Mono<Object> call(Supplier<CompletableFuture<?>> call) {
-        return Mono.defer(() -> Mono.fromFuture(call.get(), true));
+        return Mono.defer(() -> Mono.fromFuture(call.get().copy()));
     }
 }

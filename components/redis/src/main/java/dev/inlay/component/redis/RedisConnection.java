@@ -215,7 +215,8 @@ final class RedisConnection {
             Function<List<StatefulRedisPubSubConnection<String, byte[]>>, Mono<Void>> work) {
         return observed(Mono.using(
                         () -> connectingSubscriber(settings),
-                        connecting -> Mono.fromFuture(connecting, true)
+                        // With a copy, a connect that fails after a cancellation is not logged as a dropped error.
+                        connecting -> Mono.fromFuture(connecting.copy())
                                 .flatMapMany(opened -> nodesOf(opened, primaries))
                                 .collectList()
                                 .flatMap(work),
@@ -237,7 +238,8 @@ final class RedisConnection {
     private static Flux<StatefulRedisPubSubConnection<String, byte[]>> nodesOf(
             StatefulRedisPubSubConnection<String, byte[]> opened, Set<String> primaries) {
         return opened instanceof StatefulRedisClusterPubSubConnection<String, byte[]> cluster
-                ? Flux.fromIterable(primaries).flatMap(id -> Mono.fromFuture(() -> cluster.getConnectionAsync(id), true)
+                ? Flux.fromIterable(primaries).flatMap(id -> Mono.fromFuture(
+                                () -> cluster.getConnectionAsync(id).copy())
                         .subscribeOn(Schedulers.boundedElastic()))
                 : Flux.just(opened);
     }

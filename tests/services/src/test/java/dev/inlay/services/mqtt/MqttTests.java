@@ -42,6 +42,7 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import reactor.core.publisher.Flux;
+import reactor.core.publisher.Hooks;
 import reactor.core.publisher.Mono;
 import reactor.core.publisher.MonoSink;
 
@@ -350,6 +351,31 @@ class MqttTests {
                     .withMessageContaining("has not confirmed");
             publish(broker, orders, "2");
             eventually(() -> assertThat(received).containsExactly("1", "2"));
+        }
+    }
+
+    @Test
+    void a_message_without_a_confirmation_fails_after_20_seconds_and_the_next_one_has_a_new_connection()
+            throws IOException {
+        List<Throwable> dropped = new CopyOnWriteArrayList<>();
+        Hooks.onErrorDropped(dropped::add);
+        try (TcpProxy proxy = TcpProxy.to(SERVER.port)) {
+            subscribed(fixture.open(NONE), orders, NONE, into(received));
+            // So long that the keep-alive cannot end the call.
+            MessageBroker broker =
+                    fixture.open(Map.of("url", SERVER.url("mqtt", "127.0.0.1", proxy.port()), "keepAlive", "1h"));
+            proxy.silencePresent();
+
+            await(broker.publish(new BrokerMessage(orders, new byte[] {'1'}, NONE))
+                    .onErrorResume(
+                            error -> String.valueOf(error.getMessage())
+                                    .endsWith("has not confirmed the message within 20 s"),
+                            late -> broker.publish(new BrokerMessage(orders, new byte[] {'2'}, NONE))));
+
+            eventually(() -> assertThat(received).containsExactly("1", "2"));
+            assertThat(dropped).isEmpty();
+        } finally {
+            Hooks.resetOnErrorDropped();
         }
     }
 

@@ -16,7 +16,7 @@ class RelayLeaseTests {
 
     private final JdbcDatabase database = new JdbcDatabase(
             new DriverManagerDataSource("jdbc:h2:mem:" + UUID.randomUUID() + ";DB_CLOSE_DELAY=-1"), false, true);
-    private final TimeSource stopped = TimeSource.of(VirtualTimeScheduler.create());
+    private final VirtualTimeScheduler clock = VirtualTimeScheduler.create();
     private int signsOfLife;
 
     @AfterEach
@@ -30,9 +30,30 @@ class RelayLeaseTests {
                 database,
                 new OutboxSettings(
                         "shop", "inlay_outbox", any -> true, LIMIT, any -> false, () -> true, isStandalone, count),
-                stopped);
+                TimeSource.of(clock));
         lease.renew().block(LIMIT);
         return lease;
+    }
+
+    @Test
+    void an_owner_that_renews_keeps_the_lease_and_a_killed_one_loses_it_after_three_seconds() {
+        RelayLease owner = renewed(false);
+        RelayLease other = renewed(false);
+        for (int second = 0; second < 10; second++) {
+            clock.advanceTimeBy(Duration.ofSeconds(1));
+            owner.renew().block(LIMIT);
+            other.renew().block(LIMIT);
+        }
+
+        clock.advanceTimeBy(Duration.ofMillis(2999));
+        other.renew().block(LIMIT);
+        assertThat(owner.isHeld()).isTrue();
+        assertThat(other.isHeld()).isFalse();
+
+        clock.advanceTimeBy(Duration.ofMillis(1));
+        other.renew().block(LIMIT);
+        assertThat(owner.isHeld()).isFalse();
+        assertThat(other.isHeld()).isTrue();
     }
 
     @Test

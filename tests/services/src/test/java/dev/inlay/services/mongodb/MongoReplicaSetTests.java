@@ -43,6 +43,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.stream.IntStream;
 import org.awaitility.Awaitility;
 import org.bson.BsonDocument;
@@ -468,6 +469,43 @@ class MongoReplicaSetTests extends StateStoreKit implements WorkflowIndexRules {
                 .until(() -> transactions("totalStarted") > started && transactions("currentOpen") == 0);
         await(store().transact(List.of(set("fence", "2")), expected));
         assertThat(read("fence")).isEqualTo("2");
+    }
+
+    @Test
+    void theKeysOfAProcessThatDiesBeforeItsCommitAreFreeAfterTheLifetimeOfATransaction() throws IOException {
+        StateStore survivor = open(createSecondClient());
+        await(survivor.transact(List.of(set("a", "0"), set("b", "0"))));
+        AtomicBoolean isDead = new AtomicBoolean();
+        limitTransactions(3);
+        try (TcpProxy network = TcpProxy.to(server.port())) {
+            StateStore dying = open(manifest()
+                    .with("host", "127.0.0.1:" + network.port())
+                    .with("params", "?directConnection=true")
+                    .create(StateStore.class));
+            network.alterRequests(bytes -> {
+                if (new String(bytes, StandardCharsets.ISO_8859_1).contains("commitTransaction")) {
+                    isDead.set(true);
+                }
+                return isDead.get() ? new byte[0] : bytes;
+            });
+            long aborted = transactions("totalAborted");
+            CompletableFuture<Void> lost =
+                    dying.transact(List.of(set("a", "1"), set("b", "1"))).toFuture();
+            Awaitility.await().atMost(Calls.TIMEOUT).untilTrue(isDead);
+            network.cut();
+
+            await(survivor.set(set("a", "2")));
+
+            assertThat(transactions("totalAborted")).isGreaterThan(aborted);
+            assertThat(List.of(read("a"), read("b"))).containsExactly("2", "0");
+            lost.cancel(false);
+        } finally {
+            limitTransactions(60);
+        }
+    }
+
+    private static void limitTransactions(int seconds) {
+        server.command("admin", "{setParameter: 1, transactionLifetimeLimitSeconds: " + seconds + "}");
     }
 
     private static long transactions(String counter) {

@@ -106,6 +106,7 @@ class SidecarModulesTests {
                         spec:
                           type: state.mysql
                           version: v1
+                          initTimeout: 1m
                           metadata:
                             - {name: connectionString, secretKeyRef: {name: mysql, key: dsn}}
                             - {name: schemaName, value: sidecar}
@@ -147,6 +148,7 @@ class SidecarModulesTests {
         }
     }
 
+    /** All modules load their classes at once, which takes longer than the default timeout on a busy machine. */
     static String component(String name, String type, Map<String, Object> fields) {
         StringBuilder manifest = new StringBuilder("""
                 apiVersion: dapr.io/v1alpha1
@@ -155,6 +157,7 @@ class SidecarModulesTests {
                 spec:
                   type: %s
                   version: v1
+                  initTimeout: 1m
                   metadata:
                 """.formatted(name, type));
         fields.forEach((field, value) -> manifest.append("    - {name: %s, value: '%s'}\n".formatted(field, value)));

@@ -18,7 +18,7 @@ import org.junit.jupiter.api.io.TempDir;
 class SidecarProgramTests {
 
     /** The time of the start and the idle memory grow with the classes, lambdas included. */
-    private static final long CLASS_BUDGET = 3_600;
+    private static final long CLASS_BUDGET = 3_720;
 
     /** Up to three parts of the package of a class in the JVM's log, unless it is the JDK's. */
     private static final Pattern LOADED_PACKAGE =

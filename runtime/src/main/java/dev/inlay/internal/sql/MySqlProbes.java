@@ -23,20 +23,32 @@ public final class MySqlProbes {
 
     /**
      * A text that changes with a failover or a restart, after which the last commits may be missing. No variable has the time of the
-     * start, but the upper bits of {@code uuid_short()} do. They also grow by one after 16 million calls, which {@link #isSameRun} allows for.
+     * start, but the upper bits of {@code uuid_short()} do. They also change after 16 million calls, so a change proves no restart.
      */
     public static final String SERVER_RUN = "concat(" + SERVER + ", '/', uuid_short() >> 24)";
+
+    /**
+     * The server with a whole value of {@code uuid_short()}, for {@link #isSameRun}. Each call adds one to that value. A restart sets it to
+     * 16 million times the second of the start.
+     */
+    public static final String SERVER_COUNTER = "concat(" + SERVER + ", '/', uuid_short())";
 
     /** The error code of a write to a read-only server. */
     public static final int READ_ONLY = 1290;
 
+    /** Half of what a second between two starts adds to the counter. */
+    private static final long MAX_CALLS = 1L << 23;
+
     private MySqlProbes() {}
 
-    /** Compares two values of {@link #SERVER_RUN}, between which there were fewer than 16 million calls of {@code uuid_short()}. */
+    /** Compares two values of {@link #SERVER_COUNTER}, between which there were fewer than 8 million calls of {@code uuid_short()}. */
     public static boolean isSameRun(String earlier, String later) {
         int start = earlier.lastIndexOf('/') + 1;
-        return earlier.equals(later)
-                || later.equals(earlier.substring(0, start) + (Long.parseLong(earlier.substring(start)) + 1));
+        if (!later.startsWith(earlier.substring(0, start))) {
+            return false;
+        }
+        long calls = Long.parseUnsignedLong(later.substring(start)) - Long.parseUnsignedLong(earlier.substring(start));
+        return calls > 0 && calls < MAX_CALLS;
     }
 
     /** What a write to a read-only server fails with. */

@@ -17,7 +17,6 @@ import dev.inlay.InlayRuntime;
 import dev.inlay.actor.ActorClient;
 import dev.inlay.error.ActorError;
 import dev.inlay.error.InlayException;
-import dev.inlay.internal.sql.MySqlProbes;
 import dev.inlay.job.TaskOptions;
 import dev.inlay.pubsub.PublishClient;
 import dev.inlay.testkit.internal.server.MySqlServer;
@@ -211,17 +210,6 @@ class CopiedDatabaseTests {
         backup.restoreInto(database(shop));
 
         eventually(() -> assertThat(mails.sent()).containsExactly("offer", "offer"));
-    }
-
-    /** The upper bits of {@code uuid_short()} stand for the start of the server. */
-    @Test
-    void mySqlHasNotRestartedWhenOnlyItsCounterHasOverflowed() {
-        assertThat(MySqlProbes.isSameRun("db/3306/1700000000", "db/3306/1700000001"))
-                .isTrue();
-        assertThat(MySqlProbes.isSameRun("db/3306/1700000000", "db/3306/1700000002"))
-                .isFalse();
-        assertThat(MySqlProbes.isSameRun("db/3306/1700000000", "db/3307/1700000001"))
-                .isFalse();
     }
 
     private static void awaitRenewal(Instance instance) {

@@ -104,7 +104,7 @@ record MySqlMembers(String prefix) implements MemberStatements {
         Renewed renewed = session.queryFirst(
                 "select (select coalesce(max(version), 0) from " + prefix + "list), exists (select 1 from " + members()
                         + " where id <> ? and expires_at < " + NOW + "), (select coalesce(max(expires_at), 0) from "
-                        + members() + " where id = ?), " + MySqlProbes.SERVER_RUN + " from dual where "
+                        + members() + " where id = ?), " + MySqlProbes.SERVER_COUNTER + " from dual where "
                         + MySqlProbes.IS_WRITABLE,
                 row -> new Renewed(
                         new Renewal(row.require(0, Long.class), row.require(1, Boolean.class)),
@@ -121,7 +121,7 @@ record MySqlMembers(String prefix) implements MemberStatements {
     @Override
     public @Nullable String serverOf(Session session, String id, long minExpiry) throws SQLException {
         return session.queryFirst(
-                "select " + MySqlProbes.SERVER_RUN + " from " + members() + " where id = ? and expires_at >= ?",
+                "select " + MySqlProbes.SERVER_COUNTER + " from " + members() + " where id = ? and expires_at >= ?",
                 row -> row.require(0, String.class),
                 id,
                 minExpiry);

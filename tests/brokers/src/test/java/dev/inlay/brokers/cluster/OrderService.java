@@ -104,11 +104,17 @@ final class OrderService implements AutoCloseable {
 
     /** The first warnings and errors of its log, apart from failed requests. */
     List<String> problems() {
-        return process.lines().stream()
+        List<String> lines = process.lines();
+        Stream<String> warnings = lines.stream()
                 .filter(line -> line.contains(" WARN ") || line.contains(" ERROR "))
                 .filter(line -> !line.contains("500 Server Error"))
-                .limit(30)
-                .toList();
+                .limit(30);
+        // Only the first line of its stack trace says why a request has failed.
+        Stream<String> causes = lines.stream()
+                .filter(line -> line.matches("[\\w.$]+Exception: .*"))
+                .distinct()
+                .limit(10);
+        return Stream.concat(warnings, causes).toList();
     }
 
     @Override

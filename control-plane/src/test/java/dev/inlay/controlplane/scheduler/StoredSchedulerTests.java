@@ -18,6 +18,8 @@ import dev.inlay.job.internal.store.Replica;
 import dev.inlay.job.internal.store.SchedulerDocuments;
 import dev.inlay.job.internal.store.StoreException;
 import dev.inlay.job.internal.trigger.JobKeys;
+import dev.inlay.job.internal.trigger.SearchTags;
+import dev.inlay.job.internal.trigger.TaskNames;
 import dev.inlay.job.internal.trigger.Trigger;
 import dev.inlay.protocol.internal.scheduler.NamedJob;
 import dev.inlay.scheduler.FailedTrigger;
@@ -161,6 +163,67 @@ class StoredSchedulerTests {
             assertThat(await(documents.get(SchedulerDocuments.RUNS + shop + "Mailer.send/failed/ffffffffffffffff")))
                     .contains(run, "rendering", "connection refused");
         }
+    }
+
+    @Test
+    void theTasksOfEachConcurrencyKeyWaitInTheOrderOfTheirDueTimes() throws Exception {
+        String bake = JobKeys.methodTarget(JobKeys.appTarget("default", "shop"), "Oven.bake");
+        String hashed = TaskNames.concurrencyKey("Café #1");
+        try (JdbcJobStore store = loadQueues()) {
+            assertThat(await(store.parkedTargets())).containsExactly(JobKeys.anyKeyTarget(bake));
+            assertThat(await(store.parkedKeys(bake, "", 10))).containsExactly("north", hashed);
+            assertThat(await(store.backlog(bake, 10)))
+                    .isEqualTo(new JobStore.Backlog(3, Instant.parse("2026-11-02T08:00:01Z")));
+
+            Trigger rye = only(await(store.claimParked(JobKeys.keyTarget(bake, "north"), 1)));
+            Trigger bun = only(await(store.claimParked(JobKeys.keyTarget(bake, "north"), 10)));
+            Trigger tart = only(await(store.claimParked(JobKeys.keyTarget(bake, hashed), 10)));
+            List<Trigger> all = List.of(rye, bun, tart);
+            assertThat(all).map(Trigger::concurrencyKey).containsExactly("north", "north", hashed);
+            assertThat(await(store.load(all)))
+                    .containsExactly(task("rye", "north"), task("bun", "north"), task("tart", hashed));
+        }
+    }
+
+    @Test
+    void aFailedTaskInTheQueueOfItsMethodIsListedAndRetriedWithItsConcurrencyKey() throws Exception {
+        String shop = JobKeys.failedOf("default", "shop");
+        Instant now = Instant.parse("2026-11-02T08:30:00Z");
+        try (JdbcJobStore store = loadQueues()) {
+            assertThat(await(store.failedTriggers().queues(shop, now)))
+                    .containsExactly("failures:default||shop||Oven.glaze");
+            List<FailedTrigger> listed =
+                    await(store.failedTriggers().list(shop, 10, now)).triggers();
+            assertThat(listed).hasSize(1);
+            FailedTrigger failed = listed.get(0);
+            assertThat(failed.id()).startsWith(SearchTags.of("cake"));
+            assertThat(failed.key().name()).isEqualTo("inlay.task:Oven.glaze:key.cake");
+            assertThat(failed.due()).isEqualTo("2026-11-02T08:00:04Z");
+            assertThat(failed.failed()).isEqualTo("2026-11-02T08:00:05Z");
+            assertThat(failed.attempts()).isOne();
+            assertThat(failed.reason()).isEqualTo("IllegalStateException: no sugar");
+
+            assertThat(await(store.failedTriggers().retry(shop, failed.id(), now)))
+                    .isOne();
+
+            Trigger cake = only(await(store.claimDue(now, 10)).triggers());
+            assertThat(cake.concurrencyKey()).isEqualTo("north");
+            assertThat(await(store.load(List.of(cake)))).containsExactly(task("cake", "north"));
+        }
+    }
+
+    private JdbcJobStore loadQueues() throws IOException, SQLException {
+        String url = empty("sqlite");
+        execute(url, Files.readString(FIXTURES.resolve("after-29c4e4d7/scheduler-queues-sqlite.sql")));
+        JdbcJobStore store = new JdbcJobStore(url, new Properties());
+        await(store.join("scheduler-1", "scheduler-1.example:50006"));
+        return store;
+    }
+
+    private static Optional<Any> task(String argument, String concurrencyKey) {
+        return data(
+                "inlay.dev/context;{\"inlay.concurrency\":\"" + concurrencyKey + "\",\"mdc.tenant\":\"north\"}",
+                "[\"" + argument + "\"]");
     }
 
     private static Optional<Any> data(String type, String json) {

@@ -102,7 +102,7 @@ final class OrderService implements AutoCloseable {
                 .toList();
     }
 
-    /** The first warnings and errors of its log, apart from failed requests. */
+    /** The first warnings and errors of its log, and the first causes of failed requests. */
     List<String> problems() {
         List<String> lines = process.lines();
         Stream<String> warnings = lines.stream()

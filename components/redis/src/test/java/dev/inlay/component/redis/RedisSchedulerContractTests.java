@@ -12,6 +12,8 @@ import dev.inlay.scheduler.JobScheduler;
 import dev.inlay.testkit.internal.job.JobMethodContract;
 import dev.inlay.testkit.internal.job.TestJobs;
 import java.io.IOException;
+import java.lang.reflect.Proxy;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.UUID;
 import org.junit.jupiter.api.AfterAll;
@@ -45,7 +47,21 @@ class RedisSchedulerContractTests extends JobMethodContract {
 
     @Override
     protected JobScheduler start() {
-        return new ClusterJobScheduler(Mono.just(jobs), SHOP, ClusterSettings.DEFAULT_LEASE, LIMIT, time);
+        return new ClusterJobScheduler(
+                Mono.just(withSlowFailures(jobs)), SHOP, ClusterSettings.DEFAULT_LEASE, LIMIT, time);
+    }
+
+    /** Gives the duplicate of a failed task the time to run and end, if it may begin before the failure is stored. */
+    private static JobStore withSlowFailures(JobStore real) {
+        return (JobStore) Proxy.newProxyInstance(
+                JobStore.class.getClassLoader(), new Class<?>[] {JobStore.class}, (proxy, call, arguments) -> {
+                    Object result = call.invoke(real, arguments);
+                    return call.getName().equals("fail")
+                            ? ((Mono<?>) result)
+                                    .delayUntil(isKept ->
+                                            isKept.equals(true) ? Mono.empty() : Mono.delay(Duration.ofMillis(500)))
+                            : result;
+                });
     }
 
     @Override

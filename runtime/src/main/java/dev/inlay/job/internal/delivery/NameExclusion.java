@@ -14,7 +14,9 @@ import dev.inlay.job.internal.trigger.Trigger;
 import dev.inlay.time.TimeSource;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.HashMap;
+import java.util.IdentityHashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -50,6 +52,9 @@ final class NameExclusion {
 
     /** The next delivery of a name that runs here waits for its end, instead of polling the store. */
     private final Map<String, Delivery> successors = new HashMap<>();
+
+    /** The triggers that have ended, but {@linkplain #keep keep} their names. A trigger that an instance declines gets another delivery. */
+    private final Set<Trigger> kept = Collections.newSetFromMap(new IdentityHashMap<>());
 
     private Map<String, Delivery> unconfirmed = new LinkedHashMap<>();
     private Set<Long> replicas = Set.of();
@@ -96,7 +101,7 @@ final class NameExclusion {
         }
         String name = nameOf(delivery);
         Delivery holder = holders.get(name);
-        if (holder == null || !dispatcher.isRunning(holder)) {
+        if (holder == null || !holds(holder)) {
             holders.put(name, delivery);
             unconfirmed.put(name, delivery);
             update();
@@ -109,7 +114,17 @@ final class NameExclusion {
         return false;
     }
 
+    private boolean holds(Delivery holder) {
+        return dispatcher.isRunning(holder) || kept.contains(holder.trigger());
+    }
+
+    /** Keeps the name of a delivery that the dispatcher no longer has, until {@link #ended}. */
+    void keep(Delivery delivery) {
+        kept.add(delivery.trigger());
+    }
+
     void ended(Delivery delivery) {
+        kept.remove(delivery.trigger());
         if (appliesTo(delivery.trigger())) {
             deliveriesEnded();
         }
@@ -149,7 +164,7 @@ final class NameExclusion {
             isWriting = false;
             return;
         }
-        holders.values().removeIf(holder -> !dispatcher.isRunning(holder));
+        holders.values().removeIf(holder -> !holds(holder));
         successors.values().removeIf(successor -> !dispatcher.isRunning(successor));
         for (String name : List.copyOf(successors.keySet())) {
             if (!holders.containsKey(name)) {

@@ -367,8 +367,8 @@ public final class TriggerLoop {
                     sent.add(send.delivery());
                 }
             } else if (effect instanceof Effect.Finish finish) {
-                results.finish(finish.delivery(), finish.outcome());
-                names.ended(finish.delivery());
+                names.keep(finish.delivery());
+                results.finish(finish.delivery(), finish.outcome(), () -> names.ended(finish.delivery()));
                 methods.left(finish.delivery().trigger());
                 methods.runEnded(finish.delivery().trigger().target(), finish.outcome());
             } else if (effect instanceof Effect.Park park) {

@@ -56,7 +56,8 @@ final class TriggerResults {
         return pendingWrites > 0;
     }
 
-    void finish(Delivery delivery, Outcome reported) {
+    /** @param freeName is called once, when the next job with this name may begin */
+    void finish(Delivery delivery, Outcome reported, Runnable freeName) {
         Instant now = time.now();
         Trigger trigger = delivery.trigger();
         Outcome outcome = declines.apply(trigger.key(), trigger.progress(), reported, now);
@@ -77,18 +78,23 @@ final class TriggerResults {
         if (next == null && outcome.kind() == Outcome.Kind.COMMITTED) {
             // For a repeating job, the write changes no row either, but lets the store and the alarm expect its next
             // due time.
+            freeName.run();
             return;
         }
-        write(
-                trigger,
+        Mono<Void> result = thread.retry(
                 step.isUsedUp() || outcome.task() != null
                         ? recordFailure(trigger, step, outcome, now)
-                        : store.finish(trigger, next),
-                () -> {
-                    if (next != null) {
-                        alarm.wakeAt(next.at());
-                    }
-                });
+                        : store.finish(trigger, next));
+        // A duplicate that ended before isDisplaced has read its row would make the failed task look deleted.
+        boolean holdsName = outcome.task() != null;
+        await(trigger, holdsName ? result.doOnTerminate(() -> thread.execute(freeName)) : result, () -> {
+            if (next != null) {
+                alarm.wakeAt(next.at());
+            }
+        });
+        if (!holdsName) {
+            freeName.run();
+        }
     }
 
     private Mono<Void> recordFailure(Trigger trigger, TriggerRule.Step step, Outcome outcome, Instant now) {
@@ -144,20 +150,23 @@ final class TriggerResults {
 
     /** With retries, because the job would be triggered again if its result were lost. */
     private void write(Trigger trigger, Mono<Void> write, Runnable then) {
+        await(trigger, thread.retry(write), then);
+    }
+
+    private void await(Trigger trigger, Mono<Void> write, Runnable then) {
         LostClaims.Transit transit = lostClaims.inTransit(trigger);
         pendingWrites++;
-        thread.retry(write)
-                .subscribe(
-                        none -> {},
-                        error -> LoopThread.LOG.error("The result of a trigger could not be stored", error),
-                        () -> thread.execute(() -> {
-                            pendingWrites--;
-                            transit.end();
-                            if (lostClaims.isUnsettled()) {
-                                alarm.wakeNow();
-                            }
-                            then.run();
-                            written.run();
-                        }));
+        write.subscribe(
+                none -> {},
+                error -> LoopThread.LOG.error("The result of a trigger could not be stored", error),
+                () -> thread.execute(() -> {
+                    pendingWrites--;
+                    transit.end();
+                    if (lostClaims.isUnsettled()) {
+                        alarm.wakeNow();
+                    }
+                    then.run();
+                    written.run();
+                }));
     }
 }

@@ -23,7 +23,7 @@ public final class MySqlProbes {
 
     /**
      * A text that changes with a failover or a restart, after which the last commits may be missing. No variable has the time of the
-     * start, but the upper bits of {@code uuid_short()} do. They also change after 16 million calls, so a change proves no restart.
+     * start, but the upper bits of {@code uuid_short()} do. They also change after 16 million calls, so the text can change without a restart.
      */
     public static final String SERVER_RUN = "concat(" + SERVER + ", '/', uuid_short() >> 24)";
 

@@ -1,16 +1,12 @@
 package dev.inlay.job.internal.delivery;
 
-import dev.inlay.error.ErrorMessages;
 import dev.inlay.internal.concurrent.Limiter;
 import dev.inlay.internal.concurrent.QueueLimit;
-import dev.inlay.internal.concurrent.RateLimit;
 import dev.inlay.job.internal.store.JobStore;
 import dev.inlay.job.internal.store.SchedulerDocuments;
-import dev.inlay.job.internal.store.StoreException;
 import dev.inlay.job.internal.trigger.JobKeys;
 import dev.inlay.job.internal.trigger.Trigger;
 import dev.inlay.time.TimeSource;
-import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -35,7 +31,7 @@ final class ConcurrencyKeys {
 
     private final JobStore store;
     private final Dispatcher dispatcher;
-    private final RateLimit errors;
+    private final UnreadableDocuments unreadable;
     private final Map<String, Method> methods = new HashMap<>();
 
     /** One at a time, so that a release never overwrites a later reservation. */
@@ -72,7 +68,7 @@ final class ConcurrencyKeys {
     ConcurrencyKeys(JobStore store, Dispatcher dispatcher, TimeSource time) {
         this.store = store;
         this.dispatcher = dispatcher;
-        this.errors = new RateLimit(Duration.ofMinutes(1), time);
+        this.unreadable = new UnreadableDocuments(time);
         this.writes =
                 new Limiter("the reservations of concurrency keys", 1, QueueLimit.STANDARD, time.detachedScheduler());
     }
@@ -94,28 +90,21 @@ final class ConcurrencyKeys {
         Method method = methods.computeIfAbsent(target, Method::new);
         method.isClaiming = true;
         Map<String, Integer> own = dispatcher.claimedByKey(target);
-        return Mono.defer(() -> {
-                    long run = self;
-                    if (run == 0 && !store.isLocal()) {
-                        return Mono.just(new Claimed(List.of(), run, false));
-                    }
-                    int wanted = limit + Math.max(method.takenKeys, own.size());
-                    return nextKeys(method, wanted).flatMap(keys -> reserve(
-                                    method, run, own, running -> KeyTurns.of(keys, running, limitPerKey, limit))
-                            .flatMap(turns -> claim(method, run, turns, keys.size() == wanted)));
-                })
-                .onErrorResume(error -> !(error instanceof StoreException), error -> nothing(target, error));
-    }
-
-    /** Without an answer, no task of another method would be claimed either. */
-    private Mono<Claimed> nothing(String target, Throwable error) {
-        if (errors.tryAcquire()) {
-            LoopThread.LOG.error(
-                    "The tasks of '{}' wait until their concurrency keys can be read: {}",
-                    JobKeys.methodOf(target),
-                    ErrorMessages.of(error));
-        }
-        return Mono.just(new Claimed(List.of(), self, false));
+        Mono<Claimed> claim = Mono.defer(() -> {
+            long run = self;
+            if (run == 0 && !store.isLocal()) {
+                return Mono.just(new Claimed(List.of(), run, false));
+            }
+            int wanted = limit + Math.max(method.takenKeys, own.size());
+            return nextKeys(method, wanted).flatMap(keys -> reserve(
+                            method, run, own, running -> KeyTurns.of(keys, running, limitPerKey, limit))
+                    .flatMap(turns -> claim(method, run, turns, keys.size() == wanted)));
+        });
+        // Without an answer, no task of another method would be claimed either.
+        return unreadable.recover(
+                claim,
+                () -> "The tasks of '" + JobKeys.methodOf(target) + "' wait until their concurrency keys can be read",
+                error -> Mono.just(new Claimed(List.of(), self, false)));
     }
 
     /** Begins again with the first key after the last one. */

@@ -1,13 +1,10 @@
 package dev.inlay.job.internal.delivery;
 
-import dev.inlay.error.ErrorMessages;
-import dev.inlay.internal.concurrent.RateLimit;
 import dev.inlay.job.internal.store.JobStore;
 import dev.inlay.job.internal.store.SchedulerDocuments;
 import dev.inlay.job.internal.store.StoreException;
 import dev.inlay.job.internal.trigger.JobKeys;
 import dev.inlay.time.TimeSource;
-import java.time.Duration;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Set;
@@ -30,7 +27,7 @@ final class ConcurrencyPermits {
 
     private final JobStore store;
     private final LoopThread thread;
-    private final RateLimit errors;
+    private final UnreadableDocuments unreadable;
     private final Map<String, Share> shares = new HashMap<>();
 
     /** For runs that were found with permits, how many renewals have not listed them since. */
@@ -53,7 +50,7 @@ final class ConcurrencyPermits {
     ConcurrencyPermits(JobStore store, LoopThread thread, TimeSource time) {
         this.store = store;
         this.thread = thread;
-        this.errors = new RateLimit(Duration.ofMinutes(1), time);
+        this.unreadable = new UnreadableDocuments(time);
     }
 
     /** After each renewal. All permits are then asked for again: some may be free by now, or lost in a failover, or past a lower limit. */
@@ -96,8 +93,12 @@ final class ConcurrencyPermits {
             share.held = Math.min(share.held, wanted);
             share.isWriting = true;
             share.asked = wanted;
-            Mono<Integer> write = write(SchedulerDocuments.PERMITS + target, self, wanted, limit)
-                    .onErrorMap(error -> !(error instanceof StoreException), error -> unreadable(target, error));
+            // The retries let the method run again once its document is replaced or deleted.
+            Mono<Integer> write = unreadable.recover(
+                    write(SchedulerDocuments.PERMITS + target, self, wanted, limit),
+                    () -> "The runs of '" + JobKeys.methodOf(target)
+                            + "' wait until their concurrency permits can be read",
+                    error -> Mono.error(new StoreException(error, false)));
             thread.read(write, granted -> {
                 share.isWriting = false;
                 share.held = granted;
@@ -108,17 +109,6 @@ final class ConcurrencyPermits {
         if (wanted == 0 && !share.isWriting) {
             shares.remove(target);
         }
-    }
-
-    /** Returns an error that is retried, so that the method runs again once its document is replaced or deleted. */
-    private StoreException unreadable(String target, Throwable error) {
-        if (errors.tryAcquire()) {
-            LoopThread.LOG.error(
-                    "The runs of '{}' wait until their concurrency permits can be read: {}",
-                    JobKeys.methodOf(target),
-                    ErrorMessages.of(error));
-        }
-        return new StoreException(error, false);
     }
 
     /** Stores an absolute number, so it can be repeated after a lost reply. */

@@ -1,18 +1,14 @@
 package dev.inlay.job.internal.delivery;
 
-import dev.inlay.error.ErrorMessages;
-import dev.inlay.internal.concurrent.RateLimit;
 import dev.inlay.internal.schedule.TriggerRule;
 import dev.inlay.internal.text.Sha256;
 import dev.inlay.job.internal.store.JobStore;
 import dev.inlay.job.internal.store.KeyRange;
 import dev.inlay.job.internal.store.SchedulerDocuments;
-import dev.inlay.job.internal.store.StoreException;
 import dev.inlay.job.internal.trigger.JobKeys;
 import dev.inlay.job.internal.trigger.TaskNames;
 import dev.inlay.job.internal.trigger.Trigger;
 import dev.inlay.time.TimeSource;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashMap;
@@ -47,7 +43,7 @@ final class NameExclusion {
     private final LoopThread thread;
     private final Consumer<List<Delivery>> send;
     private final BiConsumer<Delivery, Boolean> defer;
-    private final RateLimit errors;
+    private final UnreadableDocuments unreadable;
     private final Map<String, Delivery> holders = new HashMap<>();
 
     /** The next delivery of a name that runs here waits for its end, instead of polling the store. */
@@ -79,7 +75,7 @@ final class NameExclusion {
         this.thread = thread;
         this.send = send;
         this.defer = defer;
-        this.errors = new RateLimit(Duration.ofMinutes(1), time);
+        this.unreadable = new UnreadableDocuments(time);
     }
 
     /** An actor runs its reminders in turn, and a task without a key has a name of its own. */
@@ -185,22 +181,14 @@ final class NameExclusion {
             confirm(batch, Set.of());
         } else {
             renewalsSinceWrite = 0;
-            thread.read(
-                    writeOwn()
-                            .then(batch.isEmpty() ? Mono.just(Set.of()) : readOthers(self, replicas))
-                            .onErrorResume(
-                                    error -> !(error instanceof StoreException),
-                                    error -> allTaken(batch.keySet(), error)),
-                    (Set<String> taken) -> confirm(batch, taken));
+            // A list that cannot be read may have any name.
+            // Without an answer, no later delivery would be confirmed either.
+            Mono<Set<String>> takenNames = unreadable.recover(
+                    writeOwn().then(batch.isEmpty() ? Mono.just(Set.of()) : readOthers(self, replicas)),
+                    () -> "Named jobs wait until the running ones can be read",
+                    error -> Mono.just(batch.keySet()));
+            thread.read(takenNames, taken -> confirm(batch, taken));
         }
-    }
-
-    /** A list that cannot be read may have any name. Without an answer, no later delivery would be confirmed either. */
-    private Mono<Set<String>> allTaken(Set<String> names, Throwable error) {
-        if (errors.tryAcquire()) {
-            LoopThread.LOG.error("Named jobs wait until the running ones can be read: {}", ErrorMessages.of(error));
-        }
-        return Mono.just(names);
     }
 
     private void confirm(Map<String, Delivery> batch, Set<String> taken) {

@@ -1,6 +1,7 @@
 package dev.inlay.component.redis;
 
 import static dev.inlay.testkit.component.Calls.result;
+import static dev.inlay.testkit.internal.Proxies.proxy;
 
 import dev.inlay.app.JobMessages;
 import dev.inlay.cluster.ClusterSettings;
@@ -12,7 +13,6 @@ import dev.inlay.scheduler.JobScheduler;
 import dev.inlay.testkit.internal.job.JobMethodContract;
 import dev.inlay.testkit.internal.job.TestJobs;
 import java.io.IOException;
-import java.lang.reflect.Proxy;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.UUID;
@@ -53,15 +53,14 @@ class RedisSchedulerContractTests extends JobMethodContract {
 
     /** Gives the duplicate of a failed task the time to run and end, if it may begin before the failure is stored. */
     private static JobStore withSlowFailures(JobStore real) {
-        return (JobStore) Proxy.newProxyInstance(
-                JobStore.class.getClassLoader(), new Class<?>[] {JobStore.class}, (proxy, call, arguments) -> {
-                    Object result = call.invoke(real, arguments);
-                    return call.getName().equals("fail")
-                            ? ((Mono<?>) result)
-                                    .delayUntil(isKept ->
-                                            isKept.equals(true) ? Mono.empty() : Mono.delay(Duration.ofMillis(500)))
-                            : result;
-                });
+        return proxy(JobStore.class, (store, call, arguments) -> {
+            Object result = call.invoke(real, arguments);
+            return call.getName().equals("fail")
+                    ? ((Mono<?>) result)
+                            .delayUntil(
+                                    isKept -> isKept.equals(true) ? Mono.empty() : Mono.delay(Duration.ofMillis(500)))
+                    : result;
+        });
     }
 
     @Override

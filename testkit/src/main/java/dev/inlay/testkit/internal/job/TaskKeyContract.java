@@ -1,5 +1,6 @@
 package dev.inlay.testkit.internal.job;
 
+import static dev.inlay.testkit.internal.Proxies.proxy;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatCode;
 import static org.assertj.core.api.Assertions.tuple;
@@ -37,7 +38,6 @@ import dev.inlay.scheduler.JobKey;
 import dev.inlay.scheduler.JobScheduler;
 import dev.inlay.scheduler.JobSchedulerException;
 import dev.inlay.scheduler.JobTarget;
-import java.lang.reflect.Proxy;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Collections;
@@ -383,10 +383,9 @@ public abstract class TaskKeyContract extends TaskSearchContract {
     /** A scheduler that lets something happen once, before it stores a task of a method. */
     private static JobScheduler beforeFirstTaskOf(String method, JobScheduler real, Mono<?> event) {
         AtomicBoolean hasHappened = new AtomicBoolean();
-        return (JobScheduler) Proxy.newProxyInstance(
-                JobScheduler.class.getClassLoader(),
-                new Class<?>[] {JobScheduler.class},
-                (proxy, call, arguments) -> call.getName().equals("schedule")
+        return proxy(
+                JobScheduler.class,
+                (scheduler, call, arguments) -> call.getName().equals("schedule")
                                 && method.equals(TaskNames.methodOf(
                                         ((Job) arguments[0]).key().name()))
                                 && !hasHappened.getAndSet(true)

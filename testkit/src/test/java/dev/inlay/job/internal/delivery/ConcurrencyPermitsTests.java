@@ -1,6 +1,6 @@
 package dev.inlay.job.internal.delivery;
 
-import static dev.inlay.job.internal.delivery.TriggerLoopTests.proxy;
+import static dev.inlay.testkit.internal.Proxies.proxy;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.inlay.job.internal.store.DocumentStore;

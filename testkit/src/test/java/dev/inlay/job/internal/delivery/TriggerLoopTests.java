@@ -1,5 +1,6 @@
 package dev.inlay.job.internal.delivery;
 
+import static dev.inlay.testkit.internal.Proxies.proxy;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.inlay.job.internal.store.DocumentStore;
@@ -10,7 +11,6 @@ import dev.inlay.job.internal.trigger.Trigger;
 import dev.inlay.testkit.internal.job.TestJobs;
 import dev.inlay.time.TimeSource;
 import java.lang.reflect.InvocationHandler;
-import java.lang.reflect.Proxy;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.ZoneOffset;
@@ -29,10 +29,6 @@ import reactor.test.scheduler.VirtualTimeScheduler;
 class TriggerLoopTests {
 
     private final VirtualTimeScheduler clock = VirtualTimeScheduler.create();
-
-    static <T> T proxy(Class<T> type, InvocationHandler handler) {
-        return type.cast(Proxy.newProxyInstance(type.getClassLoader(), new Class<?>[] {type}, handler));
-    }
 
     @Test
     void callsDoNotPileUpWhileTheDatabaseIsSilent() {

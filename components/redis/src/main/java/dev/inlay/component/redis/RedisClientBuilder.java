@@ -140,12 +140,12 @@ final class RedisClientBuilder {
     static ClusterClientOptions clusterOptions(RedisConnectionSettings settings) {
         ClusterClientOptions.Builder builder = ClusterClientOptions.builder();
         configure(builder, settings);
-        return builder.topologyRefreshOptions(ClusterTopologyRefreshOptions.builder()
-                        .enableAllAdaptiveRefreshTriggers()
-                        .adaptiveRefreshTriggersTimeout(TopologyRefresh.INTERVAL)
-                        .enablePeriodicRefresh(TOPOLOGY_REFRESH)
-                        .build())
-                .build();
+        builder.topologyRefreshOptions(ClusterTopologyRefreshOptions.builder()
+                .enableAllAdaptiveRefreshTriggers()
+                .adaptiveRefreshTriggersTimeout(TopologyRefresh.INTERVAL)
+                .enablePeriodicRefresh(TOPOLOGY_REFRESH)
+                .build());
+        return new ClusterOptions(builder.build());
     }
 
     private static void configure(ClientOptions.Builder builder, RedisConnectionSettings settings) {

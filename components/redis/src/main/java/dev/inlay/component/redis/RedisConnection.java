@@ -189,7 +189,7 @@ final class RedisConnection {
     private static CompletionStage<? extends StatefulConnection<String, byte[]>> connecting(
             AbstractRedisClient client, RedisConnectionSettings settings) {
         return client instanceof RedisClusterClient cluster
-                ? ClusterConnections.open(cluster)
+                ? cluster.refreshPartitionsAsync().thenCompose(known -> cluster.connectAsync(CODEC))
                 : ((RedisClient) client).connectAsync(CODEC, RedisClientBuilder.uri(settings));
     }
 

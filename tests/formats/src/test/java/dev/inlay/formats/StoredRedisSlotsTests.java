@@ -5,7 +5,6 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.tuple;
-import static org.awaitility.Awaitility.await;
 
 import dev.inlay.InlayRuntime;
 import dev.inlay.InlayRuntimes;
@@ -23,16 +22,14 @@ import dev.inlay.message.InvokeResponse;
 import dev.inlay.message.MessageBody;
 import dev.inlay.message.MessageHeaders;
 import dev.inlay.state.StoredValue;
-import dev.inlay.testkit.process.FreePorts;
+import dev.inlay.testkit.internal.server.RedisNodes;
 import dev.inlay.testkit.redis.EmbeddedRedis;
-import io.lettuce.core.cluster.SlotHash;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
-import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
@@ -46,9 +43,6 @@ import reactor.core.publisher.Mono;
 @SuppressWarnings("NullAway.Init")
 class StoredRedisSlotsTests {
 
-    /** A node also listens this far above its port. */
-    private static final int BUS_OFFSET = 10_000;
-
     private static final String CART = "shop||Cart||42||";
 
     @AutoClose
@@ -59,14 +53,8 @@ class StoredRedisSlotsTests {
     /** One node is enough: it refuses a script with keys of two slots, as each node does. */
     @BeforeAll
     static void startCluster(@TempDir Path folder) throws IOException {
-        int port = FreePorts.findPair(BUS_OFFSET);
-        node = EmbeddedRedis.start(
-                port,
-                "cluster-enabled yes",
-                "cluster-config-file " + folder.resolve("node.conf"),
-                "cluster-announce-ip 127.0.0.1");
-        node.commands().clusterAddSlots(IntStream.range(0, SlotHash.SLOT_COUNT).toArray());
-        await().atMost(LIMIT).until(() -> node.commands().clusterInfo().contains("cluster_state:ok"));
+        node = RedisNodes.start(folder.resolve("node.conf"), EmbeddedRedis::start);
+        RedisNodes.formCluster(node);
     }
 
     @AfterEach

@@ -1,8 +1,8 @@
 package com.example.market;
 
 import com.zaxxer.hikari.HikariDataSource;
+import dev.inlay.testkit.internal.Proxies;
 import java.lang.reflect.InvocationTargetException;
-import java.lang.reflect.Proxy;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.sql.Statement;
@@ -20,21 +20,20 @@ final class RecordingPool extends HikariDataSource {
     }
 
     private <T> T recording(Class<T> type, T target) {
-        return type.cast(
-                Proxy.newProxyInstance(type.getClassLoader(), new Class<?>[] {type}, (proxy, method, arguments) -> {
-                    if (method.getName().matches("prepare.*|execute.*")
-                            && arguments != null
-                            && arguments[0] instanceof String sql) {
-                        statements.add(sql);
-                    }
-                    try {
-                        Object result = method.invoke(target, arguments);
-                        return method.getName().equals("createStatement")
-                                ? recording(Statement.class, (Statement) result)
-                                : result;
-                    } catch (InvocationTargetException e) {
-                        throw e.getTargetException();
-                    }
-                }));
+        return Proxies.proxy(type, (proxy, method, arguments) -> {
+            if (method.getName().matches("prepare.*|execute.*")
+                    && arguments != null
+                    && arguments[0] instanceof String sql) {
+                statements.add(sql);
+            }
+            try {
+                Object result = method.invoke(target, arguments);
+                return method.getName().equals("createStatement")
+                        ? recording(Statement.class, (Statement) result)
+                        : result;
+            } catch (InvocationTargetException e) {
+                throw e.getTargetException();
+            }
+        });
     }
 }

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.catchThrowable;
 
 import dev.inlay.component.ComponentMetadata;
 import dev.inlay.component.postgres.internal.JdbcDriver;
-import java.lang.reflect.Proxy;
+import dev.inlay.testkit.internal.Proxies;
 import java.time.Duration;
 import java.util.Map;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -16,10 +16,8 @@ class PostgresMetadataTests {
     @ParameterizedTest
     @CsvSource({"42.7.11, false", "42.6.20, false", "42.7.12, true", "42.10.0, true"})
     void channelBindingNeedsARecentDriver(String version, boolean isRecent) {
-        JdbcDriver driver = (JdbcDriver) Proxy.newProxyInstance(
-                getClass().getClassLoader(),
-                new Class<?>[] {JdbcDriver.class},
-                (proxy, method, arguments) -> "PostgreSQL JDBC Driver " + version);
+        JdbcDriver driver =
+                Proxies.proxy(JdbcDriver.class, (proxy, method, arguments) -> "PostgreSQL JDBC Driver " + version);
 
         ConnectionParameters.check(Map.of("channel_binding", "prefer"), driver);
         Throwable refusal =

@@ -6,6 +6,7 @@ import static org.awaitility.Awaitility.await;
 import dev.inlay.component.redis.SteadyTraffic.Position;
 import dev.inlay.state.StateStore;
 import dev.inlay.testkit.component.Calls;
+import dev.inlay.testkit.internal.server.RedisNodes;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -30,18 +31,7 @@ class ClusterFailoverTests {
             Calls.await(traffic.store.set(StrongWritesTests.strong("{" + TAG + "}strong")));
             assertThat(primary.commands().info("commandstats")).contains("cmdstat_wait:calls=1,");
 
-            await("the planned failover")
-                    .atMost(Calls.TIMEOUT)
-                    .ignoreExceptions()
-                    .pollDelay(Duration.ZERO)
-                    .pollInterval(Duration.ofSeconds(1))
-                    .until(() -> {
-                        // Redis abandons one that takes five seconds.
-                        if (!isPrimary(replica)) {
-                            replica.commands().clusterFailover(false);
-                        }
-                        return isPrimary(replica);
-                    });
+            RedisNodes.promote(replica);
             traffic.awaitService();
             traffic.assertKept(new Position(0, 0), traffic.position());
 
@@ -67,9 +57,5 @@ class ClusterFailoverTests {
                     .untilAsserted(() -> Calls.await(late.ping()));
             Calls.await(late.close());
         }
-    }
-
-    private static boolean isPrimary(TestRedis node) {
-        return node.commands().info("replication").contains("role:master");
     }
 }

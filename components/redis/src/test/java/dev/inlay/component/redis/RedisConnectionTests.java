@@ -16,12 +16,12 @@ import dev.inlay.state.StoreGet;
 import dev.inlay.state.StoreSet;
 import dev.inlay.testkit.component.Calls;
 import dev.inlay.testkit.component.TestManifest;
+import dev.inlay.testkit.internal.Proxies;
 import dev.inlay.testkit.process.FreePorts;
 import dev.inlay.testkit.process.TcpProxy;
 import io.lettuce.core.KillArgs;
 import io.lettuce.core.resource.ClientResources;
 import java.io.IOException;
-import java.lang.reflect.Proxy;
 import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.time.Duration;
@@ -356,11 +356,10 @@ class RedisConnectionTests {
     @Test
     void the_application_s_client_resources_are_used_and_not_copied() throws IOException {
         ClientResources resources = ClientResources.create();
-        ClientResources uncopied = (ClientResources) Proxy.newProxyInstance(
-                getClass().getClassLoader(), new Class<?>[] {ClientResources.class}, (proxy, method, arguments) -> {
-                    assertThat(method.getName()).isNotIn("mutate", "shutdown");
-                    return method.invoke(resources, arguments);
-                });
+        ClientResources uncopied = Proxies.proxy(ClientResources.class, (proxy, method, arguments) -> {
+            assertThat(method.getName()).isNotIn("mutate", "shutdown");
+            return method.invoke(resources, arguments);
+        });
         try (TestRedis redis = TestRedis.startWithStores()) {
             StateStore store = TestRedis.store(
                     RedisStateStoreFactory.sharing(uncopied, null), Map.of("redisHost", redis.address()));

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.inlay.pubsub.MessageBroker.MessageHandler;
 import dev.inlay.pubsub.SubscribeRequest;
 import dev.inlay.testkit.component.Calls;
+import dev.inlay.testkit.internal.server.RedisNodes;
 import dev.inlay.testkit.process.TcpProxy;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -184,9 +185,8 @@ class SharedConnectionTests {
     @Test
     void a_server_that_refuses_keys_of_different_slots_gets_a_connection_for_each_subscription(@TempDir Path folder)
             throws IOException {
-        TestRedis redis = server("cluster-enabled yes", "cluster-config-file " + folder.resolve("nodes.conf"));
-        redis.commands().clusterAddSlots(IntStream.range(0, 16_384).toArray());
-        eventually(() -> assertThat(redis.commands().clusterInfo()).contains("cluster_state:ok"));
+        TestRedis redis = own(RedisNodes.start(folder.resolve("nodes.conf"), TestRedis::startWithStores));
+        RedisNodes.formCluster(redis);
 
         assertOwnConnections(redis, client(redis.address()));
     }

@@ -1,15 +1,12 @@
 package dev.inlay.component.redis;
 
-import static org.awaitility.Awaitility.await;
-
 import dev.inlay.component.ComponentContext;
 import dev.inlay.state.StateStore;
-import dev.inlay.testkit.component.Calls;
 import dev.inlay.testkit.component.TestManifest;
+import dev.inlay.testkit.internal.server.RedisNodes;
 import dev.inlay.testkit.process.FreePorts;
 import dev.inlay.testkit.redis.EmbeddedRedis;
 import java.io.IOException;
-import java.time.Duration;
 import java.util.HashMap;
 import java.util.Map;
 
@@ -36,33 +33,15 @@ final class TestRedis extends EmbeddedRedis {
     /** The same for a replica that reaches this server on another port. */
     TestRedis startReplica(int port) throws IOException {
         TestRedis replica = startWithStores();
-        replicateInMemory();
-        replica.replicateInMemory();
+        RedisNodes.replicateInMemory(this, replica);
         replica.commands().replicaof("127.0.0.1", port);
         awaitReplication(replica);
         return replica;
     }
 
-    /** A dump file would be loaded by the servers of other tests. */
-    void replicateInMemory() {
-        commands().configSet("repl-diskless-sync", "yes");
-        commands().configSet("repl-diskless-sync-delay", "0");
-        commands().configSet("repl-diskless-load", "swapdb");
-    }
-
     /** Waits until a replica follows this server, and has all that was written so far. */
     void awaitReplication(TestRedis replica) {
-        long written = offset();
-        await("replication")
-                .atMost(Calls.TIMEOUT)
-                .pollInterval(Duration.ofMillis(10))
-                .until(() -> commands().info("replication").contains("state=online")
-                        && replica.commands().info("replication").contains("master_link_status:up")
-                        && replica.offset() >= written);
-    }
-
-    private long offset() {
-        return Long.parseLong(commands().info("replication").replaceFirst("(?s).*master_repl_offset:(\\d+).*", "$1"));
+        RedisNodes.awaitReplication(this, replica);
     }
 
     /** A store that is not initialised, made as the runtime makes it: from metadata, checked against the fields. */

@@ -6,8 +6,8 @@ import static org.springframework.aot.hint.predicate.RuntimeHintsPredicates.refl
 import static org.springframework.aot.hint.predicate.RuntimeHintsPredicates.resource;
 
 import dev.inlay.binding.Binding;
+import dev.inlay.testkit.internal.Proxies;
 import java.io.IOException;
-import java.lang.reflect.Proxy;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.sql.Connection;
@@ -57,8 +57,7 @@ class RuntimeHintsTests {
         beans.registerBeanDefinition("shop", new RootBeanDefinition(type(SHOP)));
         beans.registerBeanDefinition("receiver", new RootBeanDefinition(MessageReceiver.class));
         // Spring's own implementation has another constructor in each generation.
-        GenerationContext generation = (GenerationContext) Proxy.newProxyInstance(
-                classes, new Class<?>[] {GenerationContext.class}, (proxy, method, arguments) -> HINTS);
+        GenerationContext generation = Proxies.proxy(GenerationContext.class, (proxy, method, arguments) -> HINTS);
 
         ofInlay(RuntimeHintsRegistrar.class).forEach(registrar -> registrar.registerHints(HINTS, classes));
         ofInlay(BeanFactoryInitializationAotProcessor.class)

@@ -16,9 +16,8 @@ import dev.inlay.spring.move.MovingShop.Mails;
 import dev.inlay.spring.move.MovingShop.Order;
 import dev.inlay.spring.move.MovingShop.Placed;
 import dev.inlay.state.StateOptions;
-import dev.inlay.testkit.process.FreePorts;
+import dev.inlay.testkit.internal.server.RedisNodes;
 import dev.inlay.testkit.redis.EmbeddedRedis;
-import io.lettuce.core.cluster.SlotHash;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -39,8 +38,6 @@ import org.springframework.boot.test.system.CapturedOutput;
 /** What arrives in the cluster. */
 @Tag("slow")
 class DataMoveTests extends AbstractMoveTests {
-
-    private static final int CLUSTER_BUS_OFFSET = 10_000;
 
     @ParameterizedTest
     @CsvSource({
@@ -215,14 +212,8 @@ class DataMoveTests extends AbstractMoveTests {
     @Test
     void anInterruptedSaveInARedisClusterMovesWhole() throws IOException {
         Database database = Server.POSTGRESQL.create();
-        try (EmbeddedRedis node = EmbeddedRedis.start(
-                FreePorts.findPair(CLUSTER_BUS_OFFSET),
-                "cluster-enabled yes",
-                "cluster-config-file " + home.resolve("node.conf"),
-                "cluster-announce-ip 127.0.0.1")) {
-            node.commands()
-                    .clusterAddSlots(IntStream.range(0, SlotHash.SLOT_COUNT).toArray());
-            await().atMost(LIMIT).until(() -> node.commands().clusterInfo().contains("cluster_state:ok"));
+        try (EmbeddedRedis node = RedisNodes.start(home.resolve("node.conf"), EmbeddedRedis::start)) {
+            RedisNodes.formCluster(node);
             String cart = "shop||Cart||42||";
             node.commands().hset(cart + "total", Map.of("data", "7", "version", "2"));
             node.commands().hset(cart + "coupon", Map.of("data", "1", "version", "1"));

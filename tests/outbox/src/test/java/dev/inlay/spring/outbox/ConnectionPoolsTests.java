@@ -9,10 +9,10 @@ import com.alibaba.druid.pool.DruidDataSource;
 import com.example.runs.Instance;
 import com.zaxxer.hikari.HikariDataSource;
 import dev.inlay.internal.call.PoolLoad;
+import dev.inlay.testkit.internal.Proxies;
 import io.r2dbc.pool.ConnectionPool;
 import io.r2dbc.pool.ConnectionPoolConfiguration;
 import io.r2dbc.spi.ConnectionFactories;
-import java.lang.reflect.Proxy;
 import java.net.URL;
 import java.sql.Connection;
 import java.sql.SQLException;
@@ -82,14 +82,11 @@ class ConnectionPoolsTests {
 
     /** A wrapper of another library, which reveals its target only through {@code unwrap}, or not at all. */
     private static DataSource wrapped(DataSource target, boolean unwraps) {
-        return (DataSource) Proxy.newProxyInstance(
-                ConnectionPoolsTests.class.getClassLoader(),
-                new Class<?>[] {DataSource.class},
-                (proxy, method, arguments) -> switch (method.getName()) {
-                    case "isWrapperFor" -> unwraps && ((Class<?>) arguments[0]).isInstance(target);
-                    case "unwrap" -> unwraps ? target : null;
-                    default -> method.invoke(target, arguments);
-                });
+        return Proxies.proxy(DataSource.class, (proxy, method, arguments) -> switch (method.getName()) {
+            case "isWrapperFor" -> unwraps && ((Class<?>) arguments[0]).isInstance(target);
+            case "unwrap" -> unwraps ? target : null;
+            default -> method.invoke(target, arguments);
+        });
     }
 
     private static DataSource router(DataSource standard, DataSource other) {

@@ -1,7 +1,7 @@
 package dev.inlay.spring.outbox;
 
 import dev.inlay.internal.sql.SqlFormat;
-import java.lang.reflect.Proxy;
+import dev.inlay.testkit.internal.Proxies;
 import java.util.List;
 import java.util.Objects;
 import org.springframework.test.util.ReflectionTestUtils;
@@ -22,10 +22,7 @@ public final class OutboxFormats {
 
     private static SqlFormat of(String product, Class<?> owner, String table) {
         // A format depends only on the name of the product.
-        SqlDatabase database = (SqlDatabase) Proxy.newProxyInstance(
-                owner.getClassLoader(),
-                new Class<?>[] {SqlDatabase.class},
-                (proxy, method, arguments) -> Mono.just(product));
+        SqlDatabase database = Proxies.proxy(SqlDatabase.class, (proxy, method, arguments) -> Mono.just(product));
         List<?> definition = (List<?>) Objects.requireNonNull(ReflectionTestUtils.getField(owner, "DEFINITION"));
         Schema schema = new Schema(
                 database,

@@ -2,11 +2,11 @@ package dev.inlay.spring.r2dbc;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.inlay.testkit.internal.Proxies;
 import io.r2dbc.spi.ConnectionFactories;
 import io.r2dbc.spi.ConnectionFactory;
 import io.r2dbc.spi.ConnectionFactoryOptions;
 import java.io.IOException;
-import java.lang.reflect.Proxy;
 import java.net.URL;
 import java.util.Collections;
 import java.util.Enumeration;
@@ -115,13 +115,12 @@ class ApplicationR2dbcTests {
     private static <T> ApplicationContextRunner withDetails(
             ApplicationContextRunner application, Class<T> type, String url) {
         Object identity = new Object();
-        Object details = Proxy.newProxyInstance(
-                type.getClassLoader(),
-                new Class<?>[] {type},
+        T details = Proxies.proxy(
+                type,
                 (proxy, method, arguments) -> method.getDeclaringClass() == Object.class
                         ? method.invoke(identity, arguments)
                         : ConnectionFactoryOptions.parse(url));
-        return application.withBean(type, () -> type.cast(details));
+        return application.withBean(type, () -> details);
     }
 
     /** It is in another package in each generation. */

@@ -9,7 +9,7 @@ import dev.inlay.state.StateFeature;
 import dev.inlay.state.StateStore;
 import dev.inlay.state.StoreGet;
 import dev.inlay.state.StoreSet;
-import java.lang.reflect.Proxy;
+import dev.inlay.testkit.internal.Proxies;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Objects;
@@ -44,26 +44,25 @@ final class ObservedStores implements ComponentFactory {
     @SuppressWarnings("unchecked") // The argument of bulkGet.
     public Component create(ComponentContext context) {
         StateStore store = (StateStore) new InMemoryStateStoreFactory().create(context);
-        return (StateStore) Proxy.newProxyInstance(
-                getClass().getClassLoader(), new Class<?>[] {StateStore.class}, (proxy, method, arguments) -> {
-                    switch (method.getName()) {
-                        case "features" -> {
-                            Set<StateFeature> features = EnumSet.copyOf(store.features());
-                            features.removeAll(missing);
-                            return features;
-                        }
-                        case "keysLike" -> {
-                            return store.keysLike((String) arguments[0]).doOnNext(key -> listed.incrementAndGet());
-                        }
-                        case "bulkGet" -> bulkReads.add(((List<StoreGet>) arguments[0]).size());
-                        case "set" -> {
-                            Function<StateStore, Mono<Void>> other =
-                                    Objects.requireNonNullElse(afterNextWrite.getAndSet(null), same -> Mono.empty());
-                            return store.set((StoreSet) arguments[0]).then(Mono.defer(() -> other.apply(store)));
-                        }
-                        default -> {}
-                    }
-                    return method.invoke(store, arguments);
-                });
+        return Proxies.proxy(StateStore.class, (proxy, method, arguments) -> {
+            switch (method.getName()) {
+                case "features" -> {
+                    Set<StateFeature> features = EnumSet.copyOf(store.features());
+                    features.removeAll(missing);
+                    return features;
+                }
+                case "keysLike" -> {
+                    return store.keysLike((String) arguments[0]).doOnNext(key -> listed.incrementAndGet());
+                }
+                case "bulkGet" -> bulkReads.add(((List<StoreGet>) arguments[0]).size());
+                case "set" -> {
+                    Function<StateStore, Mono<Void>> other =
+                            Objects.requireNonNullElse(afterNextWrite.getAndSet(null), same -> Mono.empty());
+                    return store.set((StoreSet) arguments[0]).then(Mono.defer(() -> other.apply(store)));
+                }
+                default -> {}
+            }
+            return method.invoke(store, arguments);
+        });
     }
 }

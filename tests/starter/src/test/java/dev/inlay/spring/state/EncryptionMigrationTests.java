@@ -36,10 +36,10 @@ import dev.inlay.state.StoreGet;
 import dev.inlay.state.StoreSet;
 import dev.inlay.state.StoredValue;
 import dev.inlay.testkit.component.TestManifest;
+import dev.inlay.testkit.internal.Proxies;
 import dev.inlay.testkit.redis.EmbeddedRedis;
 import dev.inlay.time.TimeSource;
 import java.io.IOException;
-import java.lang.reflect.Proxy;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
@@ -414,17 +414,16 @@ class EncryptionMigrationTests {
         @Override
         public Component create(ComponentContext context) {
             StateStore store = (StateStore) factory.create(context);
-            return (Component) Proxy.newProxyInstance(
-                    getClass().getClassLoader(), new Class<?>[] {StateStore.class}, (proxy, method, arguments) -> {
-                        if (method.getName().equals("get") && arguments[0] instanceof StoreGet read) {
-                            return store.get(read)
-                                    .delayUntil(found ->
-                                            Objects.requireNonNullElse(afterRead.remove(read.key()), Mono.empty()));
-                        }
-                        return method.getName().equals("features") && !listsKeys
-                                ? Set.of(StateFeature.ETAG)
-                                : method.invoke(store, arguments);
-                    });
+            return Proxies.proxy(StateStore.class, (proxy, method, arguments) -> {
+                if (method.getName().equals("get") && arguments[0] instanceof StoreGet read) {
+                    return store.get(read)
+                            .delayUntil(
+                                    found -> Objects.requireNonNullElse(afterRead.remove(read.key()), Mono.empty()));
+                }
+                return method.getName().equals("features") && !listsKeys
+                        ? Set.of(StateFeature.ETAG)
+                        : method.invoke(store, arguments);
+            });
         }
     }
 }

@@ -13,9 +13,9 @@ import dev.inlay.state.StateStore;
 import dev.inlay.state.StateValue;
 import dev.inlay.state.StoreGet;
 import dev.inlay.state.StoredValue;
+import dev.inlay.testkit.internal.Proxies;
 import java.io.IOException;
 import java.lang.reflect.InvocationHandler;
-import java.lang.reflect.Proxy;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -110,6 +110,6 @@ class StoredMoveTests {
                 (proxy, method, arguments) -> method.getName().equals(name)
                         ? read.apply(arguments[0])
                         : InvocationHandler.invokeDefault(proxy, method, arguments);
-        return type.cast(Proxy.newProxyInstance(type.getClassLoader(), new Class<?>[] {type}, handler));
+        return Proxies.proxy(type, handler);
     }
 }

@@ -19,9 +19,9 @@ import dev.inlay.state.StoreGet;
 import dev.inlay.state.StoreSet;
 import dev.inlay.testkit.component.TestManifest;
 import dev.inlay.testkit.internal.OneComponent;
+import dev.inlay.testkit.internal.Proxies;
 import dev.inlay.time.TimeSource;
 import java.io.IOException;
-import java.lang.reflect.Proxy;
 import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.DriverManager;
@@ -71,10 +71,9 @@ class StoredJobRecordTests {
     @Test
     void withoutARecordABusyFileOfAnEarlierReleaseDoesNotCountAsEmpty() {
         AppIdentity app = new AppIdentity("without-record", "");
-        JobScheduler unused = (JobScheduler) Proxy.newProxyInstance(
-                getClass().getClassLoader(), new Class<?>[] {JobScheduler.class}, (proxy, method, arguments) -> {
-                    throw new AssertionError(method);
-                });
+        JobScheduler unused = Proxies.proxy(JobScheduler.class, (proxy, method, arguments) -> {
+            throw new AssertionError(method);
+        });
         JobSource busy = new JobSource() {
             @Override
             public <T> Flux<T> forEach(Function<MovableJob, Mono<T>> action) {

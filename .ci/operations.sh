@@ -37,6 +37,9 @@ load_release_images() {
   local with_tag=("${beside_docker[@]}" env "TAG=release-$release")
   mkdir "$work/release"
   git archive $release | tar -x -C "$work/release"
+  # Beside an engine of this script nothing can be downloaded, so this build fetches the libraries of the release.
+  [ ! -d "$work/docker" ] || quietly env -C "$work/release" \
+    ./mvnw -B package -Dmaven.test.skip -pl control-plane,sidecar,order-service,client-service -am
   quietly "${with_tag[@]}" env -C "$work/release" docker buildx bake --load
   images=$("${with_tag[@]}" .ci/image_names.sh)
   # shellcheck disable=SC2086 # a list of names

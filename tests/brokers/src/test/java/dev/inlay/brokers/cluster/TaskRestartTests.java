@@ -18,9 +18,10 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.springframework.jdbc.core.JdbcTemplate;
 import org.springframework.jdbc.datasource.DriverManagerDataSource;
+import org.springframework.transaction.annotation.Isolation;
 
 /** Three processes of {@link BookingWorker} go through ten rolling restarts, a pause and a kill, each in the middle of a backlog. */
 class TaskRestartTests {
@@ -34,6 +35,7 @@ class TaskRestartTests {
     Path home;
 
     private ChaosDatabase database;
+    private Isolation isolation;
     private JdbcTemplate sql;
     private int ordered;
 
@@ -49,8 +51,9 @@ class TaskRestartTests {
     }
 
     @ParameterizedTest
-    @EnumSource(names = {"POSTGRESQL", "MARIADB"})
-    void eachTaskAndEachScheduledRunCommitsExactlyOnce(ChaosDatabase.Kind kind) throws Exception {
+    @CsvSource({"POSTGRESQL, READ_COMMITTED", "MARIADB, READ_COMMITTED", "MARIADB, REPEATABLE_READ"})
+    void eachTaskAndEachScheduledRunCommitsExactlyOnce(ChaosDatabase.Kind kind, Isolation isolation) throws Exception {
+        this.isolation = isolation;
         database = kind.start(home);
         sql = new JdbcTemplate(new DriverManagerDataSource(database.jdbcUrl()));
         Stream.of(
@@ -96,6 +99,7 @@ class TaskRestartTests {
                 database,
                 home,
                 all.size(),
+                "--spring.datasource.hikari.transaction-isolation=TRANSACTION_" + isolation,
                 "--inlay.defaults=3",
                 "--inlay.shutdown-grace=500ms",
                 "--inlay.cluster.lease=10s",
@@ -134,9 +138,16 @@ class TaskRestartTests {
         orderUntilBusy(worker, 400);
         Files.createFile(home.resolve("pause-" + worker.handle().pid()));
         until(() -> count(replicas) == 2);
+        int ticks = count("ticks");
+        until(() -> count("booked") >= ordered - 8 && count("ticks") > ticks);
+        int backlog = ordered;
         order(100);
-        until(() -> count("booked") >= ordered - 8);
-        assertThat(count("booked")).isLessThan(ordered);
+        // At repeatable read, InnoDB may also lock the gap before such a row, where a new task then waits for the end
+        // of the pause.
+        if (isolation == Isolation.READ_COMMITTED) {
+            until(() -> count("booked") >= ordered - 8);
+        }
+        assertThat(count("booked where id < " + backlog)).isLessThan(backlog);
         ProcessSignals.send("CONT", worker.handle().pid());
     }
 

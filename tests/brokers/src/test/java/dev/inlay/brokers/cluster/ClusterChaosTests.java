@@ -205,14 +205,26 @@ class ClusterChaosTests {
 
     /** Returns the time from the return of the database. */
     private Duration restartDatabase() throws Exception {
+        Map<OrderService, Integer> lapses =
+                running.stream().collect(Collectors.toMap(instance -> instance, ClusterChaosTests::lapses));
         database.close();
         FreePorts.awaitFree(databasePort);
         // Longer than a lease in the long form.
         await().pollDelay(Duration.ofSeconds(IS_LONG ? 7 : 1)).until(() -> true);
         database = launcher.call();
         Instant back = Instant.now();
+        // Actors answer until the next renewal, which notices the restart of an SQL server and cancels the calls in
+        // progress.
+        if (!(database instanceof EmbeddedRedis)) {
+            await("each instance to drop its actors").atMost(OrderLoad.PATIENCE).until(() -> running.stream()
+                    .allMatch(instance -> lapses(instance) > lapses.get(instance)));
+        }
         load.awaitActors(running);
         return Duration.between(back, Instant.now());
+    }
+
+    private static int lapses(OrderService instance) {
+        return instance.linesAfter("has lost its lease in the cluster, because").size();
     }
 
     private Duration awaitTakeover(OrderService victim, Instant from) {

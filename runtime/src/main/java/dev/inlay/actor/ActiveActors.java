@@ -7,6 +7,7 @@ import dev.inlay.error.InlayException;
 import dev.inlay.internal.actor.InternalActorTypes;
 import dev.inlay.resiliency.Policy;
 import dev.inlay.telemetry.ActorListener;
+import dev.inlay.time.Durations;
 import dev.inlay.time.TimeSource;
 import dev.inlay.time.internal.Handoff;
 import java.time.Duration;
@@ -69,18 +70,35 @@ final class ActiveActors {
         static final Call TRIGGER = new Call(null, false, "", TurnChain.EMPTY, Policy.none(), null);
     }
 
-    /** A call in progress was cancelled because its actor moves. It may have been executed, so it is not made again. */
+    /** A call in progress was cancelled because its actor is deactivated. It may have been executed, so it is not made again. */
     static final class CancelledException extends RuntimeException {
 
         private static final long serialVersionUID = 1;
 
-        CancelledException() {
-            super(
-                    "the call was cancelled, because its actor is moving and it took longer than the drain timeout"
-                            + " (cure: a longer inlay.actors.drain-timeout, or drainOngoingCallTimeout beside a sidecar)",
-                    null,
-                    false,
-                    false);
+        private CancelledException(String cause) {
+            super("the call was cancelled, because " + cause, null, false, false);
+        }
+
+        static CancelledException drainTimeout() {
+            return new CancelledException("its actor is moving and it took longer than the drain timeout"
+                    + " (cure: a longer inlay.actors.drain-timeout, or drainOngoingCallTimeout beside a sidecar)");
+        }
+
+        static CancelledException placementLost() {
+            return new CancelledException(
+                    "the instance of its actor has lost its lease in the cluster, or its connection to placement"
+                            + " (cure: see the log of that instance, and repeat the call if the method is idempotent)");
+        }
+
+        static CancelledException placementRestart(Duration timeout) {
+            return new CancelledException(
+                    "it has not ended within " + Durations.format(timeout) + " of a restart of the placement service"
+                            + " (cure: repeat the call if the method is idempotent)");
+        }
+
+        static CancelledException shutdown() {
+            return new CancelledException("the instance of its actor is shutting down, and the grace period is over"
+                    + " (cure: a longer inlay.shutdown-grace)");
         }
     }
 
@@ -304,7 +322,7 @@ final class ActiveActors {
             List<ActiveActor> all = all();
             // First closed, so that waiting calls are not cancelled, but made where the actor is then.
             Mono<Void> moved = deactivateMoved(all, actor -> false);
-            all.forEach(actor -> actor.cancelCalls(new CancelledException()));
+            all.forEach(actor -> actor.cancelCalls(CancelledException.placementLost()));
             return moved;
         });
     }
@@ -325,7 +343,7 @@ final class ActiveActors {
             }
             before.run();
             Mono<Void> ended = deactivate(own);
-            own.forEach(actor -> actor.cancelCalls(new CancelledException()));
+            own.forEach(actor -> actor.cancelCalls(CancelledException.shutdown()));
             return ended;
         });
     }
@@ -337,7 +355,8 @@ final class ActiveActors {
                     listener.actorMoved(actor.key().type());
                     return actor.settings().drainTimeout();
                 },
-                mayStay);
+                mayStay,
+                CancelledException::drainTimeout);
         Mono<Void> end = forAll(moved, ActiveActor::end);
         Mono<Void> callsEnd = forAll(moved, actor -> actor.calls().close());
         Mono<Long> delay = Mono.delay(moveTimeout, time.scheduler());
@@ -364,9 +383,10 @@ final class ActiveActors {
         return forAll(ending, ActiveActor::end);
     }
 
-    /** Deactivates each actor when its calls in progress have ended. They have this time in place of the drain timeout. */
+    /** Deactivates each actor when its calls in progress have ended. They have this time while placement restarts. */
     void deactivateAll(Duration timeout) {
-        deactivations.begin(all(), actor -> timeout, actor -> false);
+        deactivations.begin(
+                all(), actor -> timeout, actor -> false, () -> CancelledException.placementRestart(timeout));
     }
 
     /** Completes when the calls have ended that run or wait now. Later calls are still made. Never fails. */

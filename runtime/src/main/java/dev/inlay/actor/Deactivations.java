@@ -1,5 +1,6 @@
 package dev.inlay.actor;
 
+import dev.inlay.actor.ActiveActors.CancelledException;
 import dev.inlay.error.ErrorMessages;
 import dev.inlay.telemetry.ActorListener;
 import dev.inlay.time.TimeSource;
@@ -11,6 +12,7 @@ import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Predicate;
+import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import reactor.core.publisher.Flux;
@@ -52,18 +54,26 @@ final class Deactivations {
      * of the actor's type.
      */
     void begin(List<ActiveActor> ending) {
-        begin(ending, actor -> actor.settings().drainTimeout(), actor -> false);
+        begin(ending, actor -> actor.settings().drainTimeout(), actor -> false, CancelledException::drainTimeout);
     }
 
     /**
      * @param drainTimeout is called once for each actor that is not being deactivated already
      * @param mayStay whether the calls of an actor may continue although its drain timeout has passed; asked repeatedly
+     * @param cancellation fails the calls that take longer
      */
-    void begin(List<ActiveActor> ending, Function<ActiveActor, Duration> drainTimeout, Predicate<ActiveActor> mayStay) {
+    void begin(
+            List<ActiveActor> ending,
+            Function<ActiveActor, Duration> drainTimeout,
+            Predicate<ActiveActor> mayStay,
+            Supplier<CancelledException> cancellation) {
         Flux<ActiveActor> drained = Flux.create(sink -> forAll(
                         ending,
                         actor -> Mono.defer(() -> actor.beginDeactivation()
-                                ? drain(actor, deadline(drainTimeout.apply(actor), () -> mayStay.test(actor)))
+                                ? drain(
+                                                actor,
+                                                deadline(drainTimeout.apply(actor), () -> mayStay.test(actor)),
+                                                cancellation)
                                         .doOnSuccess(ended -> endOrQueue(actor, sink))
                                 : Mono.empty()))
                 .subscribe(null, sink::error, sink::complete));
@@ -99,12 +109,12 @@ final class Deactivations {
                         : Mono.just(passed));
     }
 
-    private Mono<Void> drain(ActiveActor actor, Mono<Long> deadline) {
+    private Mono<Void> drain(ActiveActor actor, Mono<Long> deadline, Supplier<CancelledException> cancellation) {
         actor.closeTimers();
         Mono<Void> callsEnd = actor.calls().close();
         actor.releaseHold();
         return callsEnd.timeout(deadline, Mono.defer(() -> {
-            actor.cancelCalls(new ActiveActors.CancelledException());
+            actor.cancelCalls(cancellation.get());
             return callsEnd;
         }));
     }

@@ -10,8 +10,10 @@ import dev.inlay.time.TimeSource;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Function;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -161,6 +163,37 @@ class ActiveActorsTests {
                         "third started",
                         "third done");
         assertThat(actors.activate(ACTOR).host()).isSameAs(host).isNotSameAs(previous);
+    }
+
+    @Test
+    void aCancelledCallNamesTheCauseOfItsCancellation() {
+        assertThat(cancellationBy(actors -> actors.deactivateMoved(key -> true, actor -> false)))
+                .contains("inlay.actors.drain-timeout");
+        assertThat(cancellationBy(ActiveActors::cancelAll))
+                .contains("lost its lease")
+                .doesNotContain("drain");
+        assertThat(cancellationBy(actors -> Mono.fromRunnable(() -> actors.deactivateAll(Duration.ofSeconds(1)))))
+                .contains("within 1s of a restart of the placement service");
+        host = new Host() {
+            @Override
+            public boolean isInProcess() {
+                return true;
+            }
+        };
+        assertThat(cancellationBy(actors -> actors.cancelInProcess(() -> {})))
+                .contains("inlay.shutdown-grace")
+                .doesNotContain("drain");
+    }
+
+    private String cancellationBy(Function<ActiveActors, Mono<Void>> cause) {
+        ActiveActors actors = actors(Duration.ofSeconds(2));
+        CompletableFuture<String> message = actors.call(
+                        ACTOR, ActiveActors.Call.TRIGGER, () -> true, turn -> Mono.<String>never())
+                .onErrorResume(error -> Mono.just(error.getMessage()))
+                .toFuture();
+        cause.apply(actors).subscribe();
+        clock.advanceTimeBy(Duration.ofSeconds(2));
+        return message.getNow("not cancelled");
     }
 
     @Test

@@ -25,7 +25,7 @@ public final class RunAbortedException extends RuntimeException {
     }
 
     public static RunAbortedException lostClaim() {
-        return new RunAbortedException("this instance has lost its claim, so another one repeats the work", false);
+        return new RunAbortedException("this instance has lost its claim to the work", false);
     }
 
     public static RunAbortedException refusedCompletion() {

@@ -2,6 +2,7 @@ package dev.inlay.testkit.internal.server;
 
 import static org.awaitility.Awaitility.await;
 
+import dev.inlay.testkit.component.Calls;
 import dev.inlay.testkit.process.FreePorts;
 import dev.inlay.testkit.redis.EmbeddedRedis;
 import io.lettuce.core.cluster.SlotHash;
@@ -17,7 +18,6 @@ public final class RedisNodes {
     /** A node of a cluster also listens this far above its port. */
     private static final int BUS_OFFSET = 10_000;
 
-    private static final Duration TIMEOUT = Duration.ofMinutes(1);
     private static final String HOST = "127.0.0.1";
 
     private RedisNodes() {}
@@ -61,11 +61,11 @@ public final class RedisNodes {
         allPrimaries.forEach(node -> replica.commands().clusterMeet(HOST, node.port()));
         String id = primary.commands().clusterMyId();
         await("the replica to know its primary")
-                .atMost(TIMEOUT)
+                .atMost(Calls.TIMEOUT)
                 .ignoreExceptions()
                 .until(() -> replica.commands().clusterReplicate(id).equals("OK"));
         awaitReplication(primary, replica);
-        await("the primaries to know the replica").atMost(TIMEOUT).until(() -> allPrimaries.stream()
+        await("the primaries to know the replica").atMost(Calls.TIMEOUT).until(() -> allPrimaries.stream()
                 .allMatch(node -> node.commands().clusterNodes().contains("slave " + id)));
         awaitCluster(replica);
     }
@@ -73,7 +73,7 @@ public final class RedisNodes {
     /** Makes a replica in a cluster the primary, with a planned failover. */
     public static void promote(EmbeddedRedis replica) {
         await("the planned failover")
-                .atMost(TIMEOUT)
+                .atMost(Calls.TIMEOUT)
                 .ignoreExceptions()
                 .pollDelay(Duration.ZERO)
                 .pollInterval(Duration.ofSeconds(1))
@@ -104,7 +104,7 @@ public final class RedisNodes {
     public static void awaitReplication(EmbeddedRedis primary, EmbeddedRedis replica) {
         long written = offset(primary);
         await("replication")
-                .atMost(TIMEOUT)
+                .atMost(Calls.TIMEOUT)
                 .pollInterval(Duration.ofMillis(10))
                 .until(() -> replication(primary).contains("state=online")
                         && replication(replica).contains("master_link_status:up")
@@ -112,7 +112,7 @@ public final class RedisNodes {
     }
 
     private static void awaitCluster(EmbeddedRedis node) {
-        await("the cluster to form").atMost(TIMEOUT).until(() -> {
+        await("the cluster to form").atMost(Duration.ofSeconds(20)).until(() -> {
             String info = node.commands().clusterInfo();
             return info.contains("cluster_state:ok") && info.contains("cluster_slots_assigned:" + SlotHash.SLOT_COUNT);
         });

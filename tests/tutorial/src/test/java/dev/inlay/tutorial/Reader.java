@@ -9,8 +9,6 @@ import dev.inlay.tutorial.Tutorial.Log;
 import dev.inlay.tutorial.Tutorial.SourceFile;
 import java.io.File;
 import java.io.IOException;
-import java.net.BindException;
-import java.net.ServerSocket;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -46,6 +44,7 @@ final class Reader implements AutoCloseable {
     private final String name = "shop-" + UUID.randomUUID().toString().substring(0, 8);
     private final Map<String, String> replacements = new LinkedHashMap<>();
     private final Map<String, String> variables = new HashMap<>();
+    private final ClaimedPorts ports = new ClaimedPorts();
     private final Path folder;
     private final Path project;
     private @Nullable Process application;
@@ -89,29 +88,13 @@ final class Reader implements AutoCloseable {
 
     /** Changes the ports of this machine, and not those inside of containers. */
     private void useFreePorts() throws IOException {
-        try (ServerSocket first = bindFreePort();
-                ServerSocket second = bindFreePort();
-                ServerSocket database = bindFreePort()) {
-            Map.of(8080, first, 8081, second, 5432, database).forEach((port, free) -> {
-                for (String before : List.of("localhost:", "127.0.0.1:", "--server.port=", "service/shop ")) {
-                    replace(before + port, before + free.getLocalPort());
-                }
-            });
-            variables.put("SERVER_PORT", String.valueOf(first.getLocalPort()));
-        }
-    }
-
-    /** Below the ephemeral ports, which any server may get while the shop restarts. */
-    private static ServerSocket bindFreePort() throws IOException {
-        for (int port = 20_000; ; port++) {
-            try {
-                return new ServerSocket(port);
-            } catch (BindException inUse) {
-                if (port == 21_000) {
-                    throw inUse;
-                }
+        int first = ports.take();
+        Map.of(8080, first, 8081, ports.take(), 5432, ports.take()).forEach((port, free) -> {
+            for (String before : List.of("localhost:", "127.0.0.1:", "--server.port=", "service/shop ")) {
+                replace(before + port, before + free);
             }
-        }
+        });
+        variables.put("SERVER_PORT", String.valueOf(first));
     }
 
     /** A name that no other container, image or namespace has. */
@@ -318,6 +301,7 @@ final class Reader implements AutoCloseable {
                             .isPresent())
                     .ifPresent(Reader::kill);
         }
+        ports.close();
         for (Path file : files(".log")) {
             System.out.println("== " + file.getFileName() + "\n" + Files.readString(file));
         }

@@ -6,6 +6,7 @@ import static dev.inlay.testkit.component.Calls.result;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.fasterxml.jackson.databind.ObjectMapper;
 import com.google.protobuf.ByteString;
 import dev.inlay.state.Concurrency;
 import dev.inlay.state.Consistency;
@@ -45,6 +46,8 @@ import org.junit.jupiter.api.io.TempDir;
         disabledReason = "set DAPR_BIN to the path of a daprd binary to run Inlay beside it")
 @SuppressWarnings("NullAway.Init")
 class DaprdMongoTests {
+
+    private static final ObjectMapper JSON = new ObjectMapper();
 
     private static MongoServer server;
     private static Daprd daprd;
@@ -107,14 +110,22 @@ class DaprdMongoTests {
     }
 
     @Test
-    void eachReadsTheJsonOfTheOther() {
-        SharedValues.JSON.forEach((key, json) -> {
+    void eachReadsTheJsonOfTheOther() throws IOException {
+        for (Map.Entry<String, String> shared : SharedValues.JSON.entrySet()) {
+            String key = shared.getKey();
+            String json = shared.getValue();
             assertThat(saveWithDaprd(key, json, "")).isEqualTo(204);
-            assertThat(get(key).value().bytes()).asString(UTF_8).isEqualTo(json);
+            byte[] read = get(key).value().bytes();
+            if (json.startsWith("{")) {
+                // daprd stores the fields of an object in random order, and sorts them only when it reads.
+                assertThat(JSON.readTree(read)).isEqualTo(JSON.readTree(json));
+            } else {
+                assertThat(read).asString(UTF_8).isEqualTo(json);
+            }
 
             await(inlay.set(set("own-" + key, json, null, null)));
             assertThat(getWithDaprd("own-" + key).body()).asString(UTF_8).isEqualTo(json);
-        });
+        }
         String query = "{\"filter\":{\"EQ\":{\"age\":42}}}";
         assertThat(daprd.send("POST", "/v1.0-alpha1/state/store/query", query).body())
                 .asString(UTF_8)

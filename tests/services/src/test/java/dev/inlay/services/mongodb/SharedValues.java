@@ -5,7 +5,7 @@ import java.util.Map;
 /** What daprd and Inlay write for each other, and what the fixture {@code documents.txt} holds. */
 final class SharedValues {
 
-    /** By key. The fields are sorted, since daprd sorts them. */
+    /** By key. The fields are sorted, since daprd sorts them when it reads. */
     static final Map<String, String> JSON = Map.of(
             "object", "{\"age\":42,\"city\":\"Zürich\",\"more\":{\"none\":null,\"rate\":0.1},\"tags\":[\"a\",true]}",
             "array", "[1,\"two\",{\"three\":[3.5]}]",

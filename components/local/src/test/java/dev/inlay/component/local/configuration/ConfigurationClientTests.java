@@ -85,12 +85,13 @@ class ConfigurationClientTests {
         client = runtime.client(ConfigurationClient.class);
     }
 
+    /** The init timeout is long, because a reload initializes the store on another thread while the test advances virtual time. */
     private void writeManifests(String address) throws IOException {
         Path draft = Files.writeString(folder.resolve("config.draft"), """
                 apiVersion: dapr.io/v1alpha1
                 kind: Component
                 metadata: {name: config}
-                spec: {type: configuration.test, version: v1, metadata: [{name: address, value: %s}]}
+                spec: {type: configuration.test, version: v1, initTimeout: 24h, metadata: [{name: address, value: %s}]}
                 ---
                 apiVersion: dapr.io/v1alpha1
                 kind: Component

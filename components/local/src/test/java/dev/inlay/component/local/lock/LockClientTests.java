@@ -359,12 +359,13 @@ class LockClientTests {
         assertThat(held.isHeld()).isFalse();
     }
 
+    /** The init timeout is long, because a reload initializes the store on another thread while the test advances virtual time. */
     private static void writeStore(Path folder, String prefix) throws IOException {
         Path draft = Files.writeString(folder.resolve("locks.draft"), """
                 apiVersion: dapr.io/v1alpha1
                 kind: Component
                 metadata: {name: reloaded}
-                spec: {type: lock.test, version: v1, metadata: [{name: keyPrefix, value: %s}]}
+                spec: {type: lock.test, version: v1, initTimeout: 24h, metadata: [{name: keyPrefix, value: %s}]}
                 """.formatted(prefix));
         Files.move(draft, folder.resolve("locks.yaml"), StandardCopyOption.ATOMIC_MOVE);
     }

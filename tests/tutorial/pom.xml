@@ -9,9 +9,14 @@
   </parent>
   <artifactId>inlay-tutorial-tests</artifactId>
   <name>Inlay :: tests :: tutorial</name>
-  <description>Follows docs/tutorial.md: ./mvnw -Ptutorial -pl tests/tutorial test -Dtest=MavenTests</description>
+  <description>Follows docs/tutorial.md. CONTRIBUTING.md has the command.</description>
 
   <dependencies>
+    <dependency>
+      <groupId>dev.inlay</groupId>
+      <artifactId>inlay-testkit</artifactId>
+      <scope>test</scope>
+    </dependency>
     <dependency>
       <groupId>org.awaitility</groupId>
       <artifactId>awaitility</artifactId>
@@ -26,6 +31,8 @@
         <artifactId>maven-surefire-plugin</artifactId>
         <configuration>
           <argLine>${surefire.jvm}</argLine>
+          <!-- Whatever the command says for the modules that it builds first. -->
+          <failIfNoSpecifiedTests>true</failIfNoSpecifiedTests>
           <systemPropertyVariables>
             <inlay.root>${maven.multiModuleProjectDirectory}</inlay.root>
             <inlay.version>${project.version}</inlay.version>

@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
 import java.nio.file.Path;
-import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -43,15 +42,5 @@ class MavenTests {
                         && file.content().contains(Tutorial.property("spring-boot.version")))
                 .extracting("path")
                 .containsExactly("pom.xml", "build.gradle.kts");
-    }
-
-    @Test
-    void twoRunsAtOnceGetDifferentPortsAndNoneOfTheTestkit() throws IOException {
-        try (ClaimedPorts one = new ClaimedPorts();
-                ClaimedPorts other = new ClaimedPorts()) {
-            assertThat(List.of(one.take(), other.take(), one.take(), other.take()))
-                    .doesNotHaveDuplicates()
-                    .allMatch(port -> port >= 32_000 && port < 32_768);
-        }
     }
 }

@@ -3,6 +3,7 @@ package dev.inlay.tutorial;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import dev.inlay.testkit.process.FreePorts;
 import dev.inlay.tutorial.Tutorial.Commands;
 import dev.inlay.tutorial.Tutorial.Instruction;
 import dev.inlay.tutorial.Tutorial.Log;
@@ -44,7 +45,6 @@ final class Reader implements AutoCloseable {
     private final String name = "shop-" + UUID.randomUUID().toString().substring(0, 8);
     private final Map<String, String> replacements = new LinkedHashMap<>();
     private final Map<String, String> variables = new HashMap<>();
-    private final ClaimedPorts ports = new ClaimedPorts();
     private final Path folder;
     private final Path project;
     private @Nullable Process application;
@@ -87,9 +87,9 @@ final class Reader implements AutoCloseable {
     }
 
     /** Changes the ports of this machine, and not those inside of containers. */
-    private void useFreePorts() throws IOException {
-        int first = ports.take();
-        Map.of(8080, first, 8081, ports.take(), 5432, ports.take()).forEach((port, free) -> {
+    private void useFreePorts() {
+        int first = FreePorts.find();
+        Map.of(8080, first, 8081, FreePorts.find(), 5432, FreePorts.find()).forEach((port, free) -> {
             for (String before : List.of("localhost:", "127.0.0.1:", "--server.port=", "service/shop ")) {
                 replace(before + port, before + free);
             }
@@ -301,7 +301,6 @@ final class Reader implements AutoCloseable {
                             .isPresent())
                     .ifPresent(Reader::kill);
         }
-        ports.close();
         for (Path file : files(".log")) {
             System.out.println("== " + file.getFileName() + "\n" + Files.readString(file));
         }

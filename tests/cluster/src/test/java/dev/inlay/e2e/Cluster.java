@@ -13,6 +13,7 @@ import io.fabric8.kubernetes.api.model.apps.DeploymentStatus;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.KubernetesClientBuilder;
 import io.fabric8.kubernetes.client.LocalPortForward;
+import io.fabric8.kubernetes.client.dsl.Resource;
 import io.fabric8.kubernetes.client.dsl.RollableScalableResource;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
@@ -24,6 +25,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.awaitility.core.ConditionFactory;
@@ -211,6 +213,11 @@ final class Cluster implements AutoCloseable {
                 .getToken();
     }
 
+    /** Edits without optimistic locking, which would fail if a controller or a leader writes between the read and the patch. */
+    static <T> T edit(Resource<T> resource, UnaryOperator<T> change) {
+        return resource.unlock().edit(change);
+    }
+
     void scale(String namespace, String deployment, int replicas) {
         client.apps().deployments().inNamespace(namespace).withName(deployment).scale(replicas);
     }
@@ -219,7 +226,7 @@ final class Cluster implements AutoCloseable {
     void annotate(String namespace, String deployment, Map<String, String> annotations) {
         RollableScalableResource<Deployment> resource =
                 client.apps().deployments().inNamespace(namespace).withName(deployment);
-        long generation = resource.edit(current -> {
+        long generation = edit(resource, current -> {
                     current.getSpec()
                             .getTemplate()
                             .getMetadata()

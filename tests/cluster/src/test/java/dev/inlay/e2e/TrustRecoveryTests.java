@@ -1,5 +1,6 @@
 package dev.inlay.e2e;
 
+import static dev.inlay.e2e.Cluster.edit;
 import static dev.inlay.e2e.Cluster.eventually;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -91,11 +92,9 @@ class TrustRecoveryTests {
             cluster.client().resource(killed).withGracePeriod(0).delete();
             // Simulates that sentry was killed after it updated the Secret and before it updated the ConfigMap.
             Map<String, String> before = published;
-            cluster.client()
-                    .configMaps()
-                    .inNamespace(SYSTEM)
-                    .withName(TRUST_BUNDLE)
-                    .edit(map -> new ConfigMapBuilder(map).withData(before).build());
+            edit(
+                    cluster.client().configMaps().inNamespace(SYSTEM).withName(TRUST_BUNDLE),
+                    map -> new ConfigMapBuilder(map).withData(before).build());
             String expected = secretValue(ROOT_CERTIFICATES);
 
             eventually().until(() -> expected.equals(publishedCertificates()));
@@ -128,11 +127,11 @@ class TrustRecoveryTests {
         var bundle = cluster.client().configMaps().inNamespace(SYSTEM).withName(TRUST_BUNDLE);
         switch (change) {
             case "edited" ->
-                bundle.edit(map -> new ConfigMapBuilder(map)
+                edit(bundle, map -> new ConfigMapBuilder(map)
                         .addToData(ROOT_CERTIFICATES, "changed")
                         .build());
             case "emptied" ->
-                bundle.edit(map -> new ConfigMapBuilder(map).withData(Map.of()).build());
+                edit(bundle, map -> new ConfigMapBuilder(map).withData(Map.of()).build());
             default -> bundle.delete();
         }
 
@@ -146,7 +145,7 @@ class TrustRecoveryTests {
     @ValueSource(strings = {"operator.dapr.io", "sentry.inlay.dev"})
     @Order(4)
     void electsANewLeader(String name) {
-        cluster.client().leases().inNamespace(SYSTEM).withName(name).edit(lease -> new LeaseBuilder(lease)
+        edit(cluster.client().leases().inNamespace(SYSTEM).withName(name), lease -> new LeaseBuilder(lease)
                 .editSpec()
                 .withHolderIdentity("pod-that-does-not-exist")
                 .withRenewTime(ZonedDateTime.now(ZoneOffset.UTC))

@@ -17,6 +17,9 @@ class ManyKeysTests {
     private static final Duration LIMIT = Duration.ofMinutes(15);
     private static final int TASKS = Integer.getInteger("inlay.tasks.count", 100_000);
 
+    /** A session of PostgreSQL that has become idle reports its reads up to 10 seconds later, and nothing shows whether it has. */
+    private static final Duration STATISTICS_DELAY = Duration.ofSeconds(15);
+
     /** The rows that scans of the table have read, and the entries that its indexes have returned. */
     private record Reads(long scanned, long indexed) {}
 
@@ -27,10 +30,13 @@ class ManyKeysTests {
             sql.execute("create table ready (worker int)");
             try (ChildProcess worker =
                     TaskCrashTests.start(ManyKeysWorker.class, database, folder, 0, "--tasks=" + TASKS)) {
-                assertThat(numberAfter(worker, "overtaken by ")).isLessThan(20);
+                numberAfter(worker, "enqueued ");
+                // The search for a first job has read index entries of the uncommitted backlog, which must not count.
+                Thread.sleep(STATISTICS_DELAY.toMillis());
                 Reads before = reads(sql);
                 sql.execute("insert into ready values (0)");
 
+                assertThat(numberAfter(worker, "overtaken by ")).isLessThan(20);
                 long runs = numberAfter(worker, "runs ");
                 assertThat(worker.lines()).noneMatch(line -> line.contains("OutOfMemoryError"));
                 worker.handle().destroyForcibly();

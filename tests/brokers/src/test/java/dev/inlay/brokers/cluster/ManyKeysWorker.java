@@ -37,12 +37,18 @@ class ManyKeysWorker {
         int keys = count / TASKS_PER_KEY;
 
         jobs.pause("ManyKeysWorker.sync");
+        jobs.pause("ManyKeysWorker.report");
         transactions.executeWithoutResult(status ->
                 jobs.enqueueAll(ManyKeysWorker.class, ids(count), ManyKeysWorker::sync, id -> TaskOptions.now()
                         .withConcurrencyKey("customer-" + id % keys)));
         transactions.executeWithoutResult(status ->
                 jobs.enqueueAll(ManyKeysWorker.class, ids(keys), ManyKeysWorker::report, id -> TaskOptions.now()
                         .withConcurrencyKey("big")));
+        System.out.println("enqueued " + count);
+
+        await().atMost(LIMIT)
+                .until(() -> !sql.queryForList("select 1 from ready").isEmpty());
+        jobs.resume("ManyKeysWorker.report");
         await().atMost(LIMIT).until(() -> REPORTS.get() > 0);
         jobs.enqueue(
                 ManyKeysWorker.class,
@@ -51,8 +57,6 @@ class ManyKeysWorker {
         int enqueuedAfter = REPORTS.get();
         System.out.println("overtaken by " + (REPORTS_BEFORE_SMALL.join() - enqueuedAfter));
 
-        await().atMost(LIMIT)
-                .until(() -> !sql.queryForList("select 1 from ready").isEmpty());
         jobs.resume("ManyKeysWorker.sync");
         await().atMost(LIMIT).until(() -> RUNS.get() >= MEASURED_RUNS);
         System.out.println("runs " + (RUNS.get() + REPORTS.get()));

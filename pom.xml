@@ -867,7 +867,7 @@
       </build>
     </profile>
     <profile>
-      <!-- In each module with tests: their output is shown only if they fail. -->
+      <!-- In each module with tests: their output is shown only if they fail, and one that hangs fails the build. -->
       <id>test-output</id>
       <activation>
         <file>

@@ -3,7 +3,7 @@
 # usage: with-totals.sh COMMAND...
 set -u
 
-# Each JVM with tests appends a line to this file: see ResultLine.
+# Each JVM with tests appends a line to this file: see Totals.java.
 INLAY_TEST_TOTALS=$(mktemp) || exit
 export INLAY_TEST_TOTALS
 trap 'rm -f "$INLAY_TEST_TOTALS"' EXIT
@@ -23,6 +23,7 @@ else
 fi
 if [ $status -eq 0 ]; then outcome=SUCCESS; else outcome=FAILURE; fi
 awk -v outcome=$outcome '
+  /^#/ { print substr($0, 2); next }
   { passed += $1; failed += $2; skipped += $3 }
   END { printf "%s: %d passed, %d failed, %d skipped\n", outcome, passed, failed, skipped }' "$INLAY_TEST_TOTALS"
 exit $status

@@ -1,12 +1,6 @@
 package dev.inlay.testoutput;
 
-import static java.nio.file.StandardOpenOption.APPEND;
-import static java.nio.file.StandardOpenOption.CREATE;
-
-import java.io.IOException;
-import java.io.UncheckedIOException;
-import java.nio.file.Files;
-import java.nio.file.Path;
+import java.util.List;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
 import org.junit.platform.engine.TestExecutionResult;
@@ -69,14 +63,7 @@ public final class ResultLine implements LauncherSessionListener, TestExecutionL
             return;
         }
         console.accept(System.getProperty("test.module") + ": " + this);
-        String totals = System.getenv("INLAY_TEST_TOTALS");
-        if (totals != null) {
-            try {
-                Files.writeString(Path.of(totals), passed + " " + failed + " " + skipped + "\n", CREATE, APPEND);
-            } catch (IOException e) {
-                throw new UncheckedIOException(e);
-            }
-        }
+        Totals.add(passed, failed, skipped, List.of());
     }
 
     @Override

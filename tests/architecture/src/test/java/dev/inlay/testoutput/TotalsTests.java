@@ -60,12 +60,12 @@ class TotalsTests {
     @ParameterizedTest
     @CsvSource({"0, SUCCESS", "3, FAILURE"})
     void theLastLineHasTheOutcomeOfMavenAndTheSumOfAllJvms(int exitCode, String outcome) throws IOException {
-        String maven = "echo built; printf '5 0 1\\n7 2 0\\n' >>\"$INLAY_TEST_TOTALS\"; exit " + exitCode;
+        String maven = "echo built; printf '5 0 1\\n#1 note\\n7 2 0\\n' >>\"$INLAY_TEST_TOTALS\"; exit " + exitCode;
 
         Process build = new ProcessBuilder("sh", "../../.mvn/with-totals.sh", "sh", "-c", maven).start();
 
         assertThat(new String(build.getInputStream().readAllBytes(), UTF_8))
-                .isEqualTo("built\n" + outcome + ": 12 passed, 2 failed, 1 skipped\n");
+                .isEqualTo("built\n1 note\n" + outcome + ": 12 passed, 2 failed, 1 skipped\n");
         assertThat(build.onExit().join().exitValue()).isEqualTo(exitCode);
     }
 }

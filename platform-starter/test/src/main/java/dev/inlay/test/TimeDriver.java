@@ -2,7 +2,6 @@ package dev.inlay.test;
 
 import dev.inlay.test.Activity.Operation;
 import dev.inlay.time.Durations;
-import dev.inlay.time.TimeSource;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -38,19 +37,23 @@ final class TimeDriver {
     private static final Duration DEFAULT_TIMEOUT =
             Threads.isDebugging() ? Duration.ofDays(365) : Duration.ofSeconds(30);
 
+    private static final long TIMEOUT_CHECK_MILLIS = 100;
+
     private final Timeline timeline;
     private final Activity activity;
     private final int maxSteps;
-    private final TimeSource realTime = TimeSource.system();
-    private final ScheduledThreadPoolExecutor executor =
-            new ScheduledThreadPoolExecutor(1, DriverThread::new, new ThreadPoolExecutor.DiscardPolicy());
+    private final ScheduledThreadPoolExecutor executor = newExecutor("inlay-virtual-time");
+
+    /** A thread of its own, since the application may hold up that of {@link #executor}, or never let it run out of tasks. */
+    private final ScheduledThreadPoolExecutor timeoutExecutor = newExecutor("inlay-test-timeout");
+
     private final AtomicBoolean isAwake = new AtomicBoolean();
     private final AtomicReference<@Nullable Advance> advance = new AtomicReference<>();
     private volatile Thread testThread = Thread.currentThread();
     private volatile Duration timeout = DEFAULT_TIMEOUT;
 
     /** Only for the thread of the executor, like {@link #isPolling}. */
-    private final Map<Operation, Waiting> waitingCalls = new WeakHashMap<>();
+    private final Map<Operation, Long> skippedNanos = new WeakHashMap<>();
 
     private boolean isPolling;
 
@@ -66,19 +69,31 @@ final class TimeDriver {
         }
     }
 
-    /** How long a call has waited. */
-    private static final class Waiting {
-
-        private long skippedNanos;
-        private long virtualTime = -1;
-        private long sinceRealTime;
-    }
-
     /** @param maxSteps how many timers may cause work in one advance */
     TimeDriver(Timeline timeline, Activity activity, int maxSteps) {
         this.timeline = timeline;
         this.activity = activity;
         this.maxSteps = maxSteps;
+        CallTimeout calls = new CallTimeout(timeline, activity);
+        timeoutExecutor.scheduleWithFixedDelay(
+                () -> checkTimeout(calls), TIMEOUT_CHECK_MILLIS, TIMEOUT_CHECK_MILLIS, TimeUnit.MILLISECONDS);
+    }
+
+    private static ScheduledThreadPoolExecutor newExecutor(String name) {
+        return new ScheduledThreadPoolExecutor(
+                1, work -> new DriverThread(work, name), new ThreadPoolExecutor.DiscardPolicy());
+    }
+
+    private void checkTimeout(CallTimeout calls) {
+        // An advance has its own timeout and error.
+        if (advance.get() == null) {
+            try {
+                calls.abortOverdueCalls(timeout);
+            } catch (RuntimeException | Error e) {
+                // The executor would end the checks without a word.
+                LOG.error("A call could not be aborted", e);
+            }
+        }
     }
 
     void beginTest() {
@@ -197,17 +212,10 @@ final class TimeDriver {
             return false;
         }
         for (Operation call : calls) {
-            Waiting waiting = waitingCalls.computeIfAbsent(call, any -> new Waiting());
             // Between the checks, the test may block for a new call, which does not need any time to pass.
             long changes = activity.changes();
             if (activity.hasPause() && isIdle() && isAwaited(call) && activity.changes() == changes) {
-                skip(call, waiting);
-                return true;
-            }
-            if (isOverdue(waiting)) {
-                call.abort(activity.failure(
-                        "the call has not finished after " + Durations.format(timeout) + " of real time",
-                        "TestTime.advance if it waits for a retry; otherwise TestTime.setTimeout"));
+                skip(call);
                 return true;
             }
         }
@@ -220,24 +228,16 @@ final class TimeDriver {
         return (Threads.isBlocked(call.thread()) || Threads.isBlocked(testThread)) && advance.get() == null;
     }
 
-    private void skip(Operation call, Waiting waiting) {
+    private void skip(Operation call) {
         long before = timeline.elapsed();
-        boolean hasTimer = timeline.step(before + MAX_SKIP.toNanos() - waiting.skippedNanos);
-        waiting.skippedNanos += timeline.elapsed() - before;
+        boolean hasTimer = timeline.step(before + MAX_SKIP.toNanos() - skippedNanos.getOrDefault(call, 0L));
+        skippedNanos.merge(call, timeline.elapsed() - before, Long::sum);
         if (!hasTimer) {
             call.abort(
                     activity.failure(
                             "the call still waits for retries after " + Durations.format(MAX_SKIP) + " of virtual time",
                             "maxRetries in the policy, or TestFaults.failNext; or subscribe without blocking, and advance the time. For the result of a workflow, advance the time first; WorkflowInfo.stuckReason says if it is stalled"));
         }
-    }
-
-    private boolean isOverdue(Waiting waiting) {
-        if (waiting.virtualTime != timeline.elapsed()) {
-            waiting.virtualTime = timeline.elapsed();
-            waiting.sinceRealTime = realTime.nanoTime();
-        }
-        return realTime.since(waiting.sinceRealTime).compareTo(timeout) > 0;
     }
 
     /** Nothing announces that a thread has blocked. The delay has no influence on results. */
@@ -256,6 +256,7 @@ final class TimeDriver {
 
     void close() {
         executor.shutdownNow();
+        timeoutExecutor.shutdownNow();
     }
 
     boolean isClosed() {
@@ -265,8 +266,8 @@ final class TimeDriver {
     /** Blocking clients refuse to run here, as on the runtime's usual threads. */
     private static final class DriverThread extends Thread implements NonBlocking {
 
-        DriverThread(Runnable work) {
-            super(null, work, "inlay-virtual-time", 0, false);
+        DriverThread(Runnable work, String name) {
+            super(null, work, name, 0, false);
             setDaemon(true);
         }
     }

@@ -2,6 +2,7 @@ package dev.inlay.test;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalStateException;
+import static org.awaitility.Awaitility.await;
 
 import dev.inlay.internal.concurrent.Limiter;
 import dev.inlay.internal.concurrent.QueueLimit;
@@ -11,6 +12,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.atomic.AtomicBoolean;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import reactor.core.publisher.Flux;
@@ -35,6 +37,38 @@ class TimeDriverTests {
                 .isThrownBy(call::block)
                 .withMessageContainingAll("10ms of real time", "the call of A");
         assertThat(scheduler.instant()).isEqualTo(Instant.EPOCH);
+    }
+
+    @Test
+    void aCallFailsAfterTheTimeoutWhileItsWorkCausesWorkWithoutEnd() {
+        scheduler.setTimeout(Duration.ofMillis(10));
+        Mono<Object> call = scheduler.work(
+                () -> "the call of A",
+                scheduler.unattended(Mono.empty()).repeat().next());
+
+        assertThatIllegalStateException()
+                .isThrownBy(() -> call.block(Duration.ofSeconds(20)))
+                .withMessageContainingAll("10ms of real time", "the call of A");
+    }
+
+    @Test
+    void aCallFailsAfterTheTimeoutWhileTheThreadOfTheSchedulerIsHeldUp() {
+        AtomicBoolean hasStarted = new AtomicBoolean();
+        scheduler.schedule(() -> {
+            hasStarted.set(true);
+            while (!scheduler.isDisposed()) {
+                Thread.onSpinWait();
+            }
+        });
+        await().untilTrue(hasStarted);
+        scheduler.setTimeout(Duration.ofMillis(10));
+        Mono<Object> call = scheduler.work(() -> "the call of A", Mono.empty().subscribeOn(scheduler));
+
+        assertThatIllegalStateException()
+                .isThrownBy(() -> call.block(Duration.ofSeconds(20)))
+                .withMessageContainingAll("10ms of real time", "the call of A")
+                .satisfies(error -> assertThat(error.getSuppressed())
+                        .anySatisfy(thread -> assertThat(thread).hasMessageContaining("'inlay-virtual-time'")));
     }
 
     @Test

@@ -15,6 +15,7 @@ import java.time.Duration;
 import java.time.ZoneId;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
@@ -103,7 +104,7 @@ class AnnotationTests {
             return stuck.join();
         };
         context.getBean(JobClient.class).blocking().schedule("blocking", JobOptions.after(Duration.ZERO));
-        begun.await();
+        assertThat(begun.await(1, TimeUnit.MINUTES)).isTrue();
         context.getBean(TestTime.class).setTimeout(Duration.ofMillis(10));
 
         assertThatThrownBy(() -> test.afterTestMethod(new Usual(), method, null))

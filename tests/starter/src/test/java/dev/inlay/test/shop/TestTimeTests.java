@@ -161,7 +161,7 @@ class TestTimeTests extends ShopFixture {
             return never.join();
         };
         jobs.blocking().schedule("blocking", JobOptions.after(Duration.ZERO));
-        begun.await();
+        assertThat(begun.await(1, TimeUnit.MINUTES)).isTrue();
         time.setTimeout(ofMillis(20));
         try {
             assertThatIllegalStateException()

@@ -57,7 +57,7 @@ class TimeDriverTests {
         scheduler.schedule(() -> {
             hasStarted.set(true);
             while (!scheduler.isDisposed()) {
-                Thread.onSpinWait();
+                // Empty, because BlockHound rejects every way to wait, even Thread.onSpinWait.
             }
         });
         await().untilTrue(hasStarted);

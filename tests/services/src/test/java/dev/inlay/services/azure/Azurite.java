@@ -28,6 +28,9 @@ public final class Azurite {
     public static final String ACCOUNT = "tester";
     public static final String KEY = Base64.getEncoder().encodeToString("the key of the tester".getBytes(UTF_8));
 
+    /** Longer than the JDK keeps a connection. With the default of 5, a write can meet a closing connection, and is not retried. */
+    private static final String KEEP_ALIVE_SECONDS = "3600";
+
     private static @Nullable Azurite shared;
 
     private final List<Integer> ports = FreePorts.find(3);
@@ -44,6 +47,12 @@ public final class Azurite {
                         "--silent",
                         "--skipApiVersionCheck",
                         "--disableProductStyleUrl",
+                        "--blobKeepAliveTimeout",
+                        KEEP_ALIVE_SECONDS,
+                        "--queueKeepAliveTimeout",
+                        KEEP_ALIVE_SECONDS,
+                        "--tableKeepAliveTimeout",
+                        KEEP_ALIVE_SECONDS,
                         "--blobHost",
                         "127.0.0.1",
                         "--blobPort",

@@ -10,9 +10,7 @@ import java.io.PrintStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
-import org.junit.platform.launcher.core.LauncherConfig;
-import org.junit.platform.launcher.core.LauncherDiscoveryRequestBuilder;
-import org.junit.platform.launcher.core.LauncherFactory;
+import org.junit.platform.engine.DiscoverySelector;
 
 class FailedTestOutputTests {
 
@@ -70,16 +68,11 @@ class FailedTestOutputTests {
         ByteArrayOutputStream console = new ByteArrayOutputStream();
         FailedTestOutput listener = new FailedTestOutput(new PrintStream(console, true, UTF_8));
         out = listener.capture();
-        LauncherFactory.create(LauncherConfig.builder()
-                        .enableTestExecutionListenerAutoRegistration(false)
-                        .build())
-                .execute(
-                        LauncherDiscoveryRequestBuilder.request()
-                                .selectors(Stream.of(methods)
-                                        .map(method -> selectMethod(Sample.class, method))
-                                        .toList())
-                                .build(),
-                        listener);
+        SampleRun.execute(
+                listener,
+                Stream.of(methods)
+                        .map(method -> selectMethod(Sample.class, method))
+                        .toArray(DiscoverySelector[]::new));
         return console.toString(UTF_8);
     }
 }

@@ -7,9 +7,6 @@ import static org.junit.platform.engine.discovery.DiscoverySelectors.selectClass
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Test;
-import org.junit.platform.launcher.core.LauncherConfig;
-import org.junit.platform.launcher.core.LauncherDiscoveryRequestBuilder;
-import org.junit.platform.launcher.core.LauncherFactory;
 
 class ProgressTimeoutTests {
 
@@ -29,14 +26,7 @@ class ProgressTimeoutTests {
 
     @Test
     void aTestThatHangsIsNamedWithItsStackAndAThreadDump() {
-        LauncherFactory.create(LauncherConfig.builder()
-                        .enableTestExecutionListenerAutoRegistration(false)
-                        .build())
-                .execute(
-                        LauncherDiscoveryRequestBuilder.request()
-                                .selectors(selectClass(Sample.class))
-                                .build(),
-                        LISTENER);
+        SampleRun.execute(LISTENER, selectClass(Sample.class));
 
         assertThat(REPORT).isCompleted();
         assertThat(REPORT.join().threadDump())

@@ -11,9 +11,6 @@ import org.junit.jupiter.api.Disabled;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
-import org.junit.platform.launcher.core.LauncherConfig;
-import org.junit.platform.launcher.core.LauncherDiscoveryRequestBuilder;
-import org.junit.platform.launcher.core.LauncherFactory;
 
 /** The line with which {@code mvnw} ends. */
 class TotalsTests {
@@ -43,15 +40,7 @@ class TotalsTests {
         ResultLine results = new ResultLine();
 
         for (Class<?> tests : new Class<?>[] {Sample.class, DisabledSample.class}) {
-            LauncherFactory.create(LauncherConfig.builder()
-                            .enableLauncherSessionListenerAutoRegistration(false)
-                            .enableTestExecutionListenerAutoRegistration(false)
-                            .build())
-                    .execute(
-                            LauncherDiscoveryRequestBuilder.request()
-                                    .selectors(selectClass(tests))
-                                    .build(),
-                            results);
+            SampleRun.execute(results, selectClass(tests));
         }
 
         assertThat(results).hasToString("1 passed, 1 failed, 4 skipped");

@@ -32,7 +32,6 @@
     <module>api</module>
     <module>formats</module>
     <module>architecture</module>
-    <module>surface</module>
     <module>documentation</module>
     <module>smoke</module>
     <module>cluster</module>

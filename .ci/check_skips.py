@@ -35,7 +35,7 @@ def checked_results(files):
     allowed = [re.compile(line) for line in lines if line and not line.startswith("#")]
     for outcome, test in results(files):
         if outcome == "skipped" and not any(pattern.search(test) for pattern in allowed):
-            print(f"Skipped, but not in .ci/allowed-skips.txt: {test}")
+            print(f"Skipped, but not in .ci/allowed-skips.txt: {test}", file=sys.stderr)
             outcome = "failed"
         yield outcome, test
 

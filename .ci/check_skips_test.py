@@ -10,7 +10,7 @@ PASSED = '<testcase classname="a.Tests" name="passes"/>'
 
 
 def exit_code(*suites):
-    with tempfile.TemporaryDirectory() as folder, contextlib.redirect_stdout(io.StringIO()):
+    with tempfile.TemporaryDirectory() as folder, contextlib.redirect_stdout(io.StringIO()), contextlib.redirect_stderr(io.StringIO()):
         reports = Path(folder, "module/target/surefire-reports")
         reports.mkdir(parents=True)
         for number, tests in enumerate(suites):

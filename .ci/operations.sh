@@ -31,15 +31,30 @@ prepare_operations() {
   export API_SERVER_PAUSE="$kill -STOP $server" API_SERVER_RESUME="$kill -CONT $server"
 }
 
-# Builds the images of the release that ReleaseUpgradeTests begins with, and gives them to the cluster.
-load_release_images() {
-  local release=89d4ba38 images
-  local with_tag=("${beside_docker[@]}" env "TAG=release-$release")
+# Prints the short hash of the newest release, with which ReleaseUpgradeTests begins.
+newest_release() {
+  tail -n 1 tests/releases/releases.txt | cut -c 1-8
+}
+
+unpack_release() {
   mkdir "$work/release"
-  git archive $release | tar -x -C "$work/release"
-  # Beside an engine of this script nothing can be downloaded, so this build fetches the libraries of the release.
-  [ ! -d "$work/docker" ] || quietly env -C "$work/release" \
-    ./mvnw -B package -Dmaven.test.skip -pl control-plane,sidecar,order-service,client-service -am
+  git archive "$(newest_release)" | tar -x -C "$work/release"
+}
+
+# Beside an engine of .ci/run nothing can be downloaded, so this fetches the Maven and the libraries of the release before the engine starts.
+fetch_for_release_images() {
+  # The Dockerfile of the release builds with Java 17, and the engine makes that image from the JDK of the machine.
+  install openjdk-17-jdk-headless
+  prepare unpack_release
+  # Its training of class archives fails on Java 25.
+  quietly env -C "$work/release" \
+    ./mvnw -B package -Dmaven.test.skip -Dtraining.skip=true -pl control-plane,sidecar,order-service,client-service -am
+}
+
+# Builds the images of the release, and gives them to the cluster.
+load_release_images() {
+  local images with_tag=("${beside_docker[@]}" env "TAG=release-$(newest_release)")
+  prepare unpack_release
   quietly "${with_tag[@]}" env -C "$work/release" docker buildx bake --load
   images=$("${with_tag[@]}" .ci/image_names.sh)
   # shellcheck disable=SC2086 # a list of names

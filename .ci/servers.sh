@@ -51,8 +51,8 @@ install_llama() {
 }
 
 install_azurite() {
-  server from_conda node nodejs=22
-  server once azurite env "PATH=$tools/node/bin:$PATH" npm install --global --prefix "$tools/azurite" --ignore-scripts azurite@3.37.0
+  server from_conda node nodejs=26
+  server once azurite env "PATH=$tools/node/bin:$PATH" npm install --global --prefix "$tools/azurite" --ignore-scripts azurite@3.38.0
 }
 
 install_moto() {

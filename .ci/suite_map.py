@@ -1,9 +1,6 @@
-"""Finds the test classes and the input files of each suite, by the rules at the top of suites.ini."""
+"""Finds the test classes of each suite, by the rules at the top of suites.ini."""
 import configparser
 import fnmatch
-import functools
-import hashlib
-import os
 import re
 import subprocess
 from pathlib import Path
@@ -48,7 +45,7 @@ class SuiteMap:
     def __init__(self, root):
         self.root = Path(root)
         listed = git(root, "ls-files", "-z", "--cached", "--others", "--exclude-standard").split("\0")
-        self.files = sorted({file for file in listed if (self.root / file).is_file() and not file.startswith(".ci/passed/")})
+        self.files = sorted({file for file in listed if (self.root / file).is_file()})
         self.test_sources = [file for file in self.files if TEST_SOURCES.search(file)]
         self.ini = configparser.ConfigParser()
         self.ini.read_string(self.text(".ci/suites.ini"))
@@ -62,15 +59,6 @@ class SuiteMap:
 
     def text(self, file):
         return (self.root / file).read_text(encoding="utf-8")
-
-    def inputs(self, suite):
-        code = {file for file in self.files if not file.endswith(".md")}.difference(self.test_sources)
-        helpers = [self._test_helpers(module) for module in set(map(module_of, suite.tests))]
-        return code.union(suite.tests, matching(self.files, self.words(suite.name, "reads")), *helpers)
-
-    def hash(self, suite):
-        lines = [*suite.tests, *(f"{self._hash_of_file(file)} {file}" for file in sorted(self.inputs(suite)))]
-        return hashlib.sha256("\0".join(lines).encode()).hexdigest()
 
     def _needs_a_suite(self, file):
         """Returns whether the file is a test class that a step with several suites runs."""
@@ -86,15 +74,3 @@ class SuiteMap:
         for test in matching(self.test_classes, self.words(name, "tests")):
             by_step.setdefault(self.step_of.get(module_of(test), SLOW), []).append(test)
         return [Suite(name, step, tuple(tests)) for step, tests in by_step.items()]
-
-    @functools.cache
-    def _test_helpers(self, module):
-        """Returns the test sources without the test classes that no other class names: those cannot change the result of another one."""
-        sources = [file for file in self.test_sources if module_of(file) == module]
-        named = {name for file in sources for name in re.findall(r"\b[A-Z]\w*Tests\b", self.text(file)) if name != Path(file).stem}
-        return {file for file in sources if not Path(file).stem.endswith("Tests") or Path(file).stem in named}
-
-    @functools.cache
-    def _hash_of_file(self, file):
-        path = self.root / file
-        return hashlib.sha256(path.read_bytes()).hexdigest() + ("x" if os.access(path, os.X_OK) else "")

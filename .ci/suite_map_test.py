@@ -3,10 +3,9 @@ import re
 import unittest
 from pathlib import Path
 
-from suite_map import SuiteMap, matching, module_of
+from suite_map import SuiteMap, matching
 
 ROOT = Path(__file__).resolve().parent.parent
-RUNTIME = "runtime/src/main/java/dev/inlay/"
 
 
 class SuiteMapTest(unittest.TestCase):
@@ -15,11 +14,6 @@ class SuiteMapTest(unittest.TestCase):
     @classmethod
     def setUpClass(cls):
         cls.tree = SuiteMap(ROOT)
-        cls.inputs = {suite: cls.tree.inputs(suite) for suite in cls.tree.suites}
-
-    def selected_by(self, file):
-        self.assertIn(file, self.tree.files)
-        return {suite.name for suite, inputs in self.inputs.items() if file in inputs}
 
     def values(self, key):
         return {word for name in self.tree.names for word in self.tree.words(name, key)}
@@ -27,7 +21,6 @@ class SuiteMapTest(unittest.TestCase):
     def test_every_path_exists(self):
         modules = (self.values("packages") - {"all"}) | set(self.tree.step_of)
         self.assertEqual([module for module in modules if not (ROOT / module / "pom.xml").exists()], [])
-        self.assertEqual([pattern for pattern in self.values("reads") if not matching(self.tree.files, [pattern])], [])
 
     def test_every_pattern_matches_and_every_suite_has_a_step(self):
         self.assertEqual([pattern for pattern in self.values("tests") if not matching(self.tree.test_classes, [pattern])], [])
@@ -40,7 +33,7 @@ class SuiteMapTest(unittest.TestCase):
         self.assertEqual(self.values("needs"), set(re.findall(r"^install_(\w+)\(\)", self.tree.text(".ci/servers.sh"), re.M)))
 
     def test_every_test_that_verify_leaves_out_is_in_a_suite(self):
-        others = set(self.tree.test_classes).difference(*(suite.tests for suite in self.inputs))
+        others = set(self.tree.test_classes).difference(*(suite.tests for suite in self.tree.suites))
         # The step kubernetes runs it.
         self.assertEqual([Path(test).stem for test in others], ["GettingStartedTests"])
 
@@ -50,15 +43,3 @@ class SuiteMapTest(unittest.TestCase):
         tagged = {Path(file).stem for file, text in texts.items() if 'Tag("slow")' in text}
         others = [file for file in self.tree.test_sources if file not in self.tree.test_classes and Path(file).stem.endswith("Tests")]
         self.assertEqual([file for file in others if tagged.intersection(re.findall(r"(?:extends|implements) (\w+)", texts[file]))], [])
-
-    def test_boot4_has_every_module_with_tests_for_that_profile(self):
-        modules = {module for module in set(map(module_of, self.tree.test_sources)) if "<id>boot4</id>" in self.tree.text(module + "/pom.xml")}
-        self.assertEqual([module for module in modules if not matching([module + "/src"], self.tree.words("boot4", "reads"))], [])
-
-    def test_shared_code_selects_every_suite(self):
-        for file in [RUNTIME + "ClusterTopology.java", "components/postgres/pom.xml", "k8s/charts/inlay/values.yaml"]:
-            self.assertEqual(self.selected_by(file), set(self.tree.names))
-
-    def test_a_test_or_a_page_does_not_select_the_suites_that_do_not_read_it(self):
-        self.assertEqual(self.selected_by("tests/brokers/src/test/java/dev/inlay/brokers/KafkaGroupTests.java"), {"kafka", "verify", "lint"})
-        self.assertEqual(self.selected_by("README.md"), {"verify", "lint", "smoke", "site"})

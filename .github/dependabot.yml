@@ -17,8 +17,6 @@ updates:
       - dependency-name: 'io.fabric8:*'
         update-types: ['version-update:semver-minor']
       - dependency-name: 'org.jetbrains.pty4j:*'
-      - dependency-name: 'com.google.errorprone:*'
-        update-types: ['version-update:semver-minor']
 
   # Not tests/sdk, which pins the versions of Dapr's SDKs that must keep working.
   - package-ecosystem: npm

@@ -1,4 +1,4 @@
-# A change gets .ci/run. Each night, on request and for a tag, the suites of ".ci/run all" run in parallel jobs, whatever .ci/passed says.
+# A change gets .ci/run. Each night, on request and for a tag, the suites of ".ci/run all" run in parallel jobs.
 name: CI
 
 on:
@@ -28,30 +28,27 @@ jobs:
     timeout-minutes: 90
     # The steps install Debian's packages. Tests wait for the end of killed processes, which an init process has to reap.
     container:
-      image: node:22-bookworm
+      image: node:26-bookworm
       options: --init --shm-size 1g
     strategy:
       fail-fast: false
       matrix:
         steps: >-
           ${{ fromJSON((github.ref_type == 'tag' || (github.event_name != 'push' && github.event_name != 'pull_request'))
-          && '["verify samples", "lint site", "slow", "integration", "smoke tutorial gradle browser", "boot4 oldest"]' || '[""]') }}
+          && '["verify samples", "lint site", "slow", "integration", "smoke tutorial gradle browser", "boot3 oldest"]' || '[""]') }}
     env:
       LANG: C.UTF-8
     steps:
-      - uses: actions/checkout@v6
+      - uses: actions/checkout@v7
         with:
-          # Tests build the earlier releases.
+          # Tests build the newest release.
           fetch-depth: 0
           persist-credentials: false
-      - uses: actions/setup-java@v5
+      - uses: actions/setup-java@v6
         with:
           distribution: temurin
-          # The last one is the default.
-          java-version: |
-            25
-            17
-      - uses: mamba-org/setup-micromamba@v2
+          java-version: 25
+      - uses: mamba-org/setup-micromamba@v3
         with:
           init-shell: none
       - name: Prepare the container
@@ -61,8 +58,8 @@ jobs:
           git config --system --add safe.directory '*'
       - name: Run the steps
         # Java takes the home folder from the user's account, and the scripts must agree with it.
-        run: HOME=/root BOOT4_JAVA=$JAVA_HOME_25_X64/bin/java .ci/run ${{ matrix.steps }}
-      - uses: actions/upload-artifact@v6
+        run: HOME=/root .ci/run ${{ matrix.steps }}
+      - uses: actions/upload-artifact@v7
         if: failure()
         with:
           name: reports of ${{ matrix.steps }}
@@ -83,14 +80,14 @@ jobs:
           - steps: operations
             cluster: true
     steps:
-      - uses: actions/checkout@v6
+      - uses: actions/checkout@v7
         with:
           fetch-depth: 0
           persist-credentials: false
-      - uses: actions/setup-java@v5
+      - uses: actions/setup-java@v6
         with:
           distribution: temurin
-          java-version: 17
+          java-version: 25
           cache: maven
       - name: Start a cluster with kind
         if: matrix.cluster
@@ -104,7 +101,7 @@ jobs:
           sudo ip route add 10.96.0.0/16 via "$node"
       - name: Run the steps
         run: .ci/run ${{ matrix.steps }}
-      - uses: actions/upload-artifact@v6
+      - uses: actions/upload-artifact@v7
         if: failure()
         with:
           name: reports of ${{ matrix.steps }}

@@ -7,9 +7,13 @@ import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.regex.Pattern;
 
 /** Runs a jar in JVMs that record which classes they load, and merges the lists of all runs. */
 final class ClassListRecorder {
+
+    /** Each JVM numbers its classes, so the numbers of two lists collide. Only classes with a source refer to them. */
+    private static final Pattern ID = Pattern.compile(" id: \\d+$");
 
     private final Path jar;
     private final Path folder;
@@ -46,10 +50,20 @@ final class ClassListRecorder {
     void writeTo(Path target) throws IOException {
         Set<String> classes = new LinkedHashSet<>();
         for (Path list : lists) {
-            classes.addAll(Files.readAllLines(list));
+            for (String line : Files.readAllLines(list)) {
+                if (isPortable(line)) {
+                    classes.add(ID.matcher(line).replaceFirst(""));
+                }
+            }
         }
-        // Since JDK 24 lists have such lines, and the JVM of an image that is older would reject the whole list.
-        classes.removeIf(line -> line.startsWith("@cp "));
         Files.write(target, classes);
+    }
+
+    /**
+     * Images and the .tar.gz use the list in another folder and with another build of the JDK. The class of a program's own
+     * class loader has the path of its source, and {@code @cp} has indexes into the class files of this JDK.
+     */
+    private static boolean isPortable(String line) {
+        return !line.contains(" source: ") && !line.startsWith("@cp ");
     }
 }

@@ -1,0 +1,4 @@
+@NullMarked
+package dev.inlay.testkit.classlist;
+
+import org.jspecify.annotations.NullMarked;

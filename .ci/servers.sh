@@ -60,5 +60,5 @@ install_moto() {
 }
 
 create_moto() {
-  python3 -m venv "$tools/moto" && "$tools/moto/bin/pip" install 'moto[dynamodb]==5.2.7' flask==3.1.3 flask-cors==6.0.5
+  python3 -m venv "$tools/moto" && "$tools/moto/bin/pip" install 'moto[dynamodb]==5.2.7' flask==3.1.3 flask-cors==6.1.0
 }

@@ -14,8 +14,7 @@ COPY --from=system /system /
 COPY --from=java /runtime /opt/java
 ENV PATH=/opt/java/bin:/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin LANG=C.UTF-8
 
-# With the oldest Java that the programs support.
-FROM eclipse-temurin:17-jdk AS build
+FROM eclipse-temurin:25-jdk AS build
 WORKDIR /src
 COPY . .
 # The version of the programs; empty for that of pom.xml.
@@ -38,8 +37,7 @@ ENTRYPOINT ["/daprd"]
 
 FROM base AS service
 ENV HOME=/home/inlay
-ENTRYPOINT ["java", "-XX:SharedArchiveFile=/app/service.jsa", "-XX:MaxRAMPercentage=70", "-XX:+ExitOnOutOfMemoryError", \
-    "--enable-native-access=ALL-UNNAMED", "--sun-misc-unsafe-memory-access=allow", "-jar", "/app/service.jar"]
+ENTRYPOINT ["java", "-XX:SharedArchiveFile=/app/service.jsa", "-XX:MaxRAMPercentage=70", "-XX:+ExitOnOutOfMemoryError", "-jar", "/app/service.jar"]
 
 FROM service AS order-service
 RUN --mount=type=tmpfs,target=/tmp --mount=from=build,source=/src,target=/src \

@@ -59,7 +59,7 @@ within() {
 # java_program FOLDER JAR
 java_program() {
   [ -f "$2" ] || fail "$2 is not there. Build it with ./mvnw package -DskipTests first."
-  command -v jlink >/dev/null || fail 'rootfs.sh needs the jlink of a JDK 17 or later on the PATH.'
+  command -v jlink >/dev/null || fail 'rootfs.sh needs the jlink of a JDK 25 or later on the PATH.'
   within "$(debian minimal base-files)" "$1" system.sh /build
   mkdir "$1/opt"
   "$here/java.sh" "$1/opt/java"

@@ -1,6 +1,6 @@
 #!/bin/sh
 # Builds those of the named programs of this checkout that are missing or older than their sources. It writes only to the standard
-# error. POSIX sh; needs a JDK 17 or later and nothing else.
+# error. POSIX sh; needs a JDK 25 or later and nothing else.
 # usage: build.sh PROGRAM...     cli, control-plane, sidecar, order-service, client-service
 set -eu
 

@@ -7,6 +7,8 @@ fail() {
 
 # --- the JDK -----------------------------------------------------------------
 
+oldest_java=25
+
 # The major version of the Java in a home folder, 0 if there is none. Its release file is read, because asking the JVM
 # itself takes longer than the rest of this script.
 major_of() {
@@ -27,29 +29,29 @@ home_on_path() {
   (cd -P "$(root_of "$found")/.." && pwd -P)
 }
 
-is_jdk_17() {
-  [ -n "$1" ] && [ -x "$1/bin/javac" ] && [ "$(major_of "$1")" -ge 17 ]
+is_supported_jdk() {
+  [ -n "$1" ] && [ -x "$1/bin/javac" ] && [ "$(major_of "$1")" -ge $oldest_java ]
 }
 
 find_jdk() {
   on_path=$(home_on_path)
-  if is_jdk_17 "${JAVA_HOME:-}"; then
+  if is_supported_jdk "${JAVA_HOME:-}"; then
     # The applications of a template say just java.
-    if [ -z "$on_path" ] || [ "$(major_of "$on_path")" -lt 17 ]; then
+    if [ -z "$on_path" ] || [ "$(major_of "$on_path")" -lt $oldest_java ]; then
       PATH=$JAVA_HOME/bin:$PATH
     fi
     return 0
   fi
   # macOS has a stand-in on the PATH; the real one is asked for.
   if [ -x /usr/libexec/java_home ]; then
-    on_path=$(/usr/libexec/java_home -v 17+ 2>/dev/null || printf '%s' "$on_path")
+    on_path=$(/usr/libexec/java_home -v $oldest_java+ 2>/dev/null || printf '%s' "$on_path")
   fi
-  if is_jdk_17 "$on_path"; then
+  if is_supported_jdk "$on_path"; then
     JAVA_HOME=$on_path
     export JAVA_HOME
     return 0
   fi
-  fail 'Inlay needs a JDK 17 or later, and found none.' \
+  fail "Inlay needs a JDK $oldest_java or later, and found none." \
     "  JAVA_HOME  $(describe "${JAVA_HOME:-}")" \
     "  PATH       $(describe "$on_path")" \
     'Install one (for example from https://adoptium.net) and put its bin folder on the PATH or set JAVA_HOME to its folder.'
@@ -60,7 +62,7 @@ describe() {
     printf 'none'
   elif [ ! -x "$1/bin/java" ]; then
     printf '%s: no bin/java in it' "$1"
-  elif [ "$(major_of "$1")" -lt 17 ]; then
+  elif [ "$(major_of "$1")" -lt $oldest_java ]; then
     printf '%s: Java %s' "$1" "$(major_of "$1")"
   else
     printf '%s: a Java runtime without the compiler (javac)' "$1"
@@ -85,16 +87,15 @@ claim_archive() {
 }
 
 # make_archive JAR CLASSES     the classes of this list, parsed and verified once for all starts of this JVM. A program starts
-# without it too, so a failure is ignored. @lambda-form-invoker: see HelperJvm.
+# without it too, so a failure is ignored.
 make_archive() {
-  unfinished=${1%.jar}.$$
+  unfinished=${1%.jar}.$$.jsa
   {
-    grep -v '^@lambda-form-invoker' "$2" >"$unfinished.txt" &&
-      "$JAVA_HOME/bin/java" -Xshare:dump -XX:SharedClassListFile="$unfinished.txt" -XX:SharedArchiveFile="$unfinished.jsa" \
-        -XX:+UseSerialGC --enable-native-access=ALL-UNNAMED -Xlog:disable -cp "$1" &&
-      mv -f "$unfinished.jsa" "${1%.jar}.jsa"
+    "$JAVA_HOME/bin/java" -Xshare:dump -XX:SharedClassListFile="$2" -XX:SharedArchiveFile="$unfinished" \
+      -XX:+UseSerialGC --enable-native-access=ALL-UNNAMED -Xlog:disable -cp "$1" &&
+      mv -f "$unfinished" "${1%.jar}.jsa"
   } >/dev/null 2>&1 </dev/null || :
-  rm -f "$unfinished.txt" "$unfinished.jsa"
+  rm -f "$unfinished"
   printf '%s\n' "$JAVA_HOME $1" >"${1%.jar}.shared"
   rmdir "${1%.jar}.claim" 2>/dev/null || :
 }
@@ -125,7 +126,6 @@ start_cli() {
   terminal=false
   if [ -t 1 ]; then terminal=true; fi
   exec "$JAVA_HOME/bin/java" -XX:TieredStopAtLevel=1 -XX:+UseSerialGC -Xshare:auto --enable-native-access=ALL-UNNAMED \
-    -XX:+IgnoreUnrecognizedVMOptions --sun-misc-unsafe-memory-access=allow \
     -XX:SharedArchiveFile="${jar%.jar}.jsa" -Xlog:disable -Xlog:all=error:stderr -Xlog:cds=off:stderr \
     "-Dinlay.user-lc-all=$user_lc_all" "-Dinlay.terminal=$terminal" "-Dinlay.control-plane=$control_plane" \
     "-Dinlay.sidecar=$sidecar" "-Dinlay.checkout=$checkout" -jar "$jar" "$@"

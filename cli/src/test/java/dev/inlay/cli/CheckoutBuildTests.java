@@ -66,7 +66,7 @@ class CheckoutBuildTests {
             write(script, Files.readString(REPOSITORY.resolve(script)));
         }
         script("mvnw", MAVEN);
-        write("jdk/release", "JAVA_VERSION=\"17\"\n");
+        write("jdk/release", "JAVA_VERSION=\"25\"\n");
         script("jdk/bin/javac", "");
         script("jdk/bin/java", "echo \"java $*\"");
     }

@@ -10,7 +10,7 @@ import java.util.regex.Pattern;
 /** Checks what every run needs: Java, and room for the cache. */
 final class MachineCheck {
 
-    private static final int OLDEST_JAVA = 17;
+    private static final int OLDEST_JAVA = 25;
     private static final Pattern JAVA_VERSION = Pattern.compile("version \"((?:1\\.)?(\\d+)[^\"]*)\"");
 
     /** An extracted jar and its class archive need about 150 MB. */

@@ -29,8 +29,8 @@ final class HelperJvm {
             """;
 
     /**
-     * The JVM would generate classes for these lines. Java 17 crashes when it loads such a class from an archive while
-     * Flight Recorder or an agent is active.
+     * The JVM would generate classes for these lines. An application with a sidecar may run on Java 17, which crashes
+     * when it loads such a class from an archive while Flight Recorder or an agent is active.
      */
     private static final String GENERATED = "@lambda-form-invoker";
 

@@ -57,11 +57,9 @@ final class UserLocale {
         return builder;
     }
 
-    /** Java 17 encodes for processes with the default charset, later versions with that of the locale. */
+    /** Java encodes the arguments and variables of processes with the charset of the locale. */
     private static boolean isEncodable(String text) {
-        Charset charset = Runtime.version().feature() == 17
-                ? Charset.defaultCharset()
-                : Charset.forName(System.getProperty("sun.jnu.encoding", "UTF-8"));
+        Charset charset = Charset.forName(System.getProperty("sun.jnu.encoding", "UTF-8"));
         return charset.newEncoder().canEncode(text);
     }
 

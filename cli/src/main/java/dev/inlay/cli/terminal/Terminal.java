@@ -22,7 +22,7 @@ public final class Terminal {
 
     /**
      * The system property that the launcher script sets to whether standard output is a terminal. Java cannot detect
-     * it: before Java 22 there is no console if the input is redirected, and since Java 22 there always is one.
+     * it: there is no console if only the input is redirected.
      */
     public static final String IS_TERMINAL_PROPERTY = "inlay.terminal";
 

@@ -49,7 +49,7 @@ class UserLocaleTests {
     void argumentsReachTheApplicationThroughTheLauncherWithTheLocaleOfTheUser(String locale) throws IOException {
         FakeCheckout.create(home);
         write("jdk/bin/javac", "");
-        write("jdk/release", "JAVA_VERSION=\"17\"\n");
+        write("jdk/release", "JAVA_VERSION=\"25\"\n");
         // In place of the jar, which is built after the tests.
         List<String> java = InlayProcess.javaCommand(Inlay.class);
         write(

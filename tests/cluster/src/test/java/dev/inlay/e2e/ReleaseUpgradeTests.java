@@ -13,7 +13,8 @@ import org.junit.jupiter.api.io.TempDir;
 /** A cluster with the images and charts of the last release is upgraded with the documented commands. */
 class ReleaseUpgradeTests {
 
-    private static final String RELEASE = "89d4ba38";
+    private static final String RELEASE =
+            run("tail -n 1 tests/releases/releases.txt").substring(0, 8);
     private static final String OLD_TAG = "release-" + RELEASE;
     private static final String SAMPLES = "default";
     private static final String SERVICE = "http://order-service.default:80";

@@ -107,7 +107,7 @@ class ImageModulesTests {
         Set<String> roots = packages.stream()
                 .map(name -> name.replaceFirst("^((com|org|java)/\\w+/|\\w+/).*", "$1"))
                 .collect(toSet());
-        try (JarFile file = new JarFile(jar.toFile(), false, JarFile.OPEN_READ, Runtime.Version.parse("17"))) {
+        try (JarFile file = new JarFile(jar.toFile(), false, JarFile.OPEN_READ, Runtime.version())) {
             for (JarEntry entry : file.versionedStream().toList()) {
                 String name = entry.getName();
                 if (!name.endsWith(".class") || name.endsWith("module-info.class")) {

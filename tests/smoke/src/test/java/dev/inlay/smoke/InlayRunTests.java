@@ -185,7 +185,6 @@ class InlayRunTests {
 
     @Test
     void aControlPlaneThatWasBuiltWithoutAClassArchiveGetsOneAtItsFirstStart() throws IOException {
-        // Java 17 archives no class of a jar whose path has a blank.
         Path target = Files.createDirectories(home.resolve("target/bin")).getParent();
         Path jar = Files.copy(BuildArtifacts.controlPlaneJar(), target.resolve("inlay-control-plane.jar"));
         Path program = Files.copy(BuildArtifacts.placement(), target.resolve("bin/control-plane"));

@@ -43,7 +43,7 @@ x-environment: &environment
   INLAY_HOST_ADDRESS: auto
   INLAY_ACTORS_PLACEMENT_ADDRESS: control-plane:50005
   INLAY_ACTORS_SCHEDULER_ADDRESS: control-plane:50006
-  MANAGEMENT_ZIPKIN_TRACING_ENDPOINT: http://zipkin:9411/api/v2/spans
+  MANAGEMENT_TRACING_EXPORT_ZIPKIN_ENDPOINT: http://zipkin:9411/api/v2/spans
   MANAGEMENT_TRACING_SAMPLING_PROBABILITY: "1.0"
   MANAGEMENT_ENDPOINT_HEALTH_SHOW_COMPONENTS: always
   # The dashboard reads Dapr's API, whose ports are not published, and a copy of the log.

@@ -45,32 +45,26 @@
     <!-- The version of everything that this build makes. A team sets its own with -Drevision. -->
     <revision>0.1.0-SNAPSHOT</revision>
     <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
-    <maven.compiler.release>17</maven.compiler.release>
+    <maven.compiler.release>25</maven.compiler.release>
     <project.build.outputTimestamp>2026-11-01T00:00:00Z</project.build.outputTimestamp>
     <maven.build.timestamp.format>yyyy-MM-dd'T'HH:mm:ss.SSSX</maven.build.timestamp.format>
     <!-- Where ./mvnw deploy puts the libraries. -->
     <altDeploymentRepository>folder::file:${maven.multiModuleProjectDirectory}/target/repository</altDeploymentRepository>
 
-    <!-- All versions that Spring Boot manages follow from it. Starters for Spring Boot 4 and applications set their own. -->
-    <spring-boot.version>${spring-boot3.version}</spring-boot.version>
+    <!-- All versions that Spring Boot manages follow from it. The modules that Spring Boot 3.5 runs on its own API set the older one. -->
+    <spring-boot.version>${spring-boot4.version}</spring-boot.version>
     <spring-boot3.version>3.5.16</spring-boot3.version>
-    <spring-boot4.version>4.2.0</spring-boot4.version>
-    <!-- The versions that it manages, for the sidecar, which has no Spring. -->
-    <boot4.netty.version>4.2.20.Final</boot4.netty.version>
-    <boot4.reactor.version>2026.0.0</boot4.reactor.version>
-    <boot4.micrometer.version>1.18.0</boot4.micrometer.version>
-    <boot4.grpc.version>1.84.1</boot4.grpc.version>
-    <!-- What the applications of this build use; -Pboot4 changes it. -->
-    <application.spring-boot.version>${spring-boot3.version}</application.spring-boot.version>
-    <application.starter>inlay-spring-boot-starter</application.starter>
-    <application.generation>boot3</application.generation>
+    <spring-boot4.version>4.2.1</spring-boot4.version>
+    <!-- What the applications of the tests use; -Pboot3 changes it. -->
+    <application.spring-boot.version>${spring-boot4.version}</application.spring-boot.version>
+    <application.starter>inlay-spring-boot4-starter</application.starter>
+    <application.generation>boot4</application.generation>
     <!-- Classes for another generation are kept apart: they may call methods that this one does not have. -->
     <application.classes.folder/>
     <classes.folder/>
-    <!-- grpc-java 1.80 is the last line on Netty 4.1, the Netty of Spring Boot 3.5. -->
-    <grpc.version>1.80.0</grpc.version>
-    <!-- dapr-sdk-autogen is generated for protobuf 3.25. -->
-    <protobuf.version>3.25.8</protobuf.version>
+    <!-- What the libraries declare, and so what Spring Boot 3.5 gets, which manages neither: decision 0002. -->
+    <oldest-grpc.version>1.80.0</oldest-grpc.version>
+    <oldest-protobuf.version>3.25.8</oldest-protobuf.version>
     <dapr-autogen.version>1.17.1</dapr-autogen.version>
     <dapr-sdk.version>1.17.1</dapr-sdk.version>
     <!-- The only version for dapr-sdk 1.17 in Maven's repository. -->
@@ -81,49 +75,48 @@
     <cel.version>0.6.1</cel.version>
     <asm.version>9.9.1</asm.version>
     <cron-utils.version>9.2.1</cron-utils.version>
-    <nimbus-jose-jwt.version>10.10</nimbus-jose-jwt.version>
-    <oauth2-oidc-sdk.version>11.39</oauth2-oidc-sdk.version>
-    <zipkin-model.version>2.27.1</zipkin-model.version>
-    <re2j.version>1.8</re2j.version>
+    <nimbus-jose-jwt.version>10.11.2</nimbus-jose-jwt.version>
+    <oauth2-oidc-sdk.version>11.39.1</oauth2-oidc-sdk.version>
+    <zipkin-model.version>3.6.0</zipkin-model.version>
+    <re2j.version>1.9</re2j.version>
     <hivemq-mqtt-client.version>1.4.2</hivemq-mqtt-client.version>
-    <dnsjava.version>3.6.4</dnsjava.version>
-    <aws-sdk.version>2.59.7</aws-sdk.version>
-    <!-- Those of azure-sdk-bom 1.3.8, but for the clients of queues and tables, which are a little older. -->
-    <azure-core.version>1.58.1</azure-core.version>
-    <azure-identity.version>1.18.4</azure-identity.version>
-    <azure-blobs.version>12.35.0</azure-blobs.version>
+    <dnsjava.version>3.7.1</dnsjava.version>
+    <aws-sdk.version>2.61.10</aws-sdk.version>
+    <azure-core.version>1.62.0</azure-core.version>
+    <azure-identity.version>1.19.1</azure-identity.version>
+    <azure-blobs.version>12.37.3</azure-blobs.version>
     <azure-queues.version>12.29.0</azure-queues.version>
-    <azure-tables.version>12.5.9</azure-tables.version>
-    <azure-storage-common.version>12.34.0</azure-storage-common.version>
-    <openai.version>4.109.0</openai.version>
-    <anthropic.version>3.19.0</anthropic.version>
-    <spring-ai.version>1.1.2</spring-ai.version>
-    <greenmail.version>2.1.13</greenmail.version>
+    <azure-tables.version>12.6.1</azure-tables.version>
+    <azure-storage-common.version>12.36.3</azure-storage-common.version>
+    <openai.version>4.111.0</openai.version>
+    <anthropic.version>3.27.0</anthropic.version>
+    <spring-ai.version>2.1.1</spring-ai.version>
+    <greenmail.version>2.1.19</greenmail.version>
     <picocli.version>4.7.7</picocli.version>
-    <bouncycastle.version>1.84</bouncycastle.version>
-    <!-- java-operator-sdk 5.3 is made for it. -->
-    <fabric8.version>7.6.1</fabric8.version>
-    <java-operator-sdk.version>5.3.2</java-operator-sdk.version>
+    <bouncycastle.version>1.87</bouncycastle.version>
+    <!-- java-operator-sdk 5.5 is made for this line. -->
+    <fabric8.version>7.9.0</fabric8.version>
+    <java-operator-sdk.version>5.5.0</java-operator-sdk.version>
     <helm-java.version>0.0.21</helm-java.version>
-    <jspecify.version>1.0.0</jspecify.version>
-    <embedded-redis.version>1.4.3</embedded-redis.version>
-    <!-- The last one for Kotlin 1.9, which Spring Boot 3.5 manages. -->
-    <pty4j.version>0.13.4</pty4j.version>
+    <jspecify.version>1.0.1</jspecify.version>
+    <embedded-redis.version>1.4.4</embedded-redis.version>
+    <pty4j.version>0.13.12</pty4j.version>
     <!-- That of Spring Boot 3.5 does not enforce channel binding. -->
-    <postgresql.version>42.7.14</postgresql.version>
-    <embedded-postgres.version>2.2.2</embedded-postgres.version>
-    <archunit.version>1.4.1</archunit.version>
-    <blockhound.version>1.0.17.RELEASE</blockhound.version>
-    <cloudevents.version>4.0.1</cloudevents.version>
+    <postgresql.version>42.7.15</postgresql.version>
+    <embedded-postgres.version>2.2.3</embedded-postgres.version>
+    <!-- The oldest line that the documentation promises. -->
+    <postgres-server.version>14.22.0</postgres-server.version>
+    <archunit.version>1.5.1</archunit.version>
+    <blockhound.version>1.0.19.RELEASE</blockhound.version>
+    <cloudevents.version>5.1.0</cloudevents.version>
     <jqwik.version>1.9.3</jqwik.version>
     <jmh.version>1.37</jmh.version>
 
-    <!-- The last Error Prone that runs on JDK 17. -->
-    <errorprone.version>2.42.0</errorprone.version>
-    <nullaway.version>0.12.15</nullaway.version>
-    <spotless.version>3.0.0</spotless.version>
-    <palantir-java-format.version>2.80.0</palantir-java-format.version>
-    <protobuf-plugin.version>4.1.3</protobuf-plugin.version>
+    <errorprone.version>2.54.0</errorprone.version>
+    <nullaway.version>0.14.4</nullaway.version>
+    <spotless.version>3.12.0</spotless.version>
+    <palantir-java-format.version>2.103.0</palantir-java-format.version>
+    <protobuf-plugin.version>5.1.14</protobuf-plugin.version>
 
     <excludedGroups>slow</excludedGroups>
     <surefire.blockhound>-Djdk.attach.allowAttachSelf=true -XX:+EnableDynamicAgentLoading -XX:+AllowRedefinitionToAddDeleteMethods</surefire.blockhound>
@@ -144,14 +137,14 @@
       <dependency>
         <groupId>io.grpc</groupId>
         <artifactId>grpc-bom</artifactId>
-        <version>${grpc.version}</version>
+        <version>${oldest-grpc.version}</version>
         <type>pom</type>
         <scope>import</scope>
       </dependency>
       <dependency>
         <groupId>com.google.protobuf</groupId>
         <artifactId>protobuf-bom</artifactId>
-        <version>${protobuf.version}</version>
+        <version>${oldest-protobuf.version}</version>
         <type>pom</type>
         <scope>import</scope>
       </dependency>
@@ -286,13 +279,20 @@
         <version>${embedded-postgres.version}</version>
       </dependency>
       <dependency>
+        <groupId>io.zonky.test.postgres</groupId>
+        <artifactId>embedded-postgres-binaries-bom</artifactId>
+        <version>${postgres-server.version}</version>
+        <type>pom</type>
+        <scope>import</scope>
+      </dependency>
+      <dependency>
         <groupId>org.jetbrains.pty4j</groupId>
         <artifactId>pty4j</artifactId>
         <version>${pty4j.version}</version>
       </dependency>
       <dependency>
         <groupId>com.tngtech.archunit</groupId>
-        <artifactId>archunit-junit5</artifactId>
+        <artifactId>archunit-junit6</artifactId>
         <version>${archunit.version}</version>
       </dependency>
       <dependency>
@@ -562,42 +562,42 @@
         <plugin>
           <groupId>org.apache.maven.plugins</groupId>
           <artifactId>maven-clean-plugin</artifactId>
-          <version>3.4.1</version>
-        </plugin>
-        <plugin>
-          <groupId>org.apache.maven.plugins</groupId>
-          <artifactId>maven-resources-plugin</artifactId>
-          <version>3.3.1</version>
-        </plugin>
-        <plugin>
-          <groupId>org.apache.maven.plugins</groupId>
-          <artifactId>maven-install-plugin</artifactId>
-          <version>3.1.4</version>
-        </plugin>
-        <plugin>
-          <groupId>org.codehaus.mojo</groupId>
-          <artifactId>flatten-maven-plugin</artifactId>
-          <version>1.7.0</version>
-        </plugin>
-        <plugin>
-          <groupId>org.apache.maven.plugins</groupId>
-          <artifactId>maven-deploy-plugin</artifactId>
-          <version>3.1.4</version>
-        </plugin>
-        <plugin>
-          <groupId>org.apache.maven.plugins</groupId>
-          <artifactId>maven-enforcer-plugin</artifactId>
           <version>3.5.0</version>
         </plugin>
         <plugin>
           <groupId>org.apache.maven.plugins</groupId>
+          <artifactId>maven-resources-plugin</artifactId>
+          <version>3.5.0</version>
+        </plugin>
+        <plugin>
+          <groupId>org.apache.maven.plugins</groupId>
+          <artifactId>maven-install-plugin</artifactId>
+          <version>3.2.0</version>
+        </plugin>
+        <plugin>
+          <groupId>org.codehaus.mojo</groupId>
+          <artifactId>flatten-maven-plugin</artifactId>
+          <version>1.10.2</version>
+        </plugin>
+        <plugin>
+          <groupId>org.apache.maven.plugins</groupId>
+          <artifactId>maven-deploy-plugin</artifactId>
+          <version>3.2.0</version>
+        </plugin>
+        <plugin>
+          <groupId>org.apache.maven.plugins</groupId>
+          <artifactId>maven-enforcer-plugin</artifactId>
+          <version>3.8.0</version>
+        </plugin>
+        <plugin>
+          <groupId>org.apache.maven.plugins</groupId>
           <artifactId>maven-dependency-plugin</artifactId>
-          <version>3.8.1</version>
+          <version>3.11.0</version>
         </plugin>
         <plugin>
           <groupId>org.apache.maven.plugins</groupId>
           <artifactId>maven-antrun-plugin</artifactId>
-          <version>3.1.0</version>
+          <version>3.2.0</version>
           <executions>
             <execution>
               <!-- The launcher builds a program again if a source has changed since the start of this build. -->
@@ -630,12 +630,12 @@
         <plugin>
           <groupId>org.codehaus.mojo</groupId>
           <artifactId>build-helper-maven-plugin</artifactId>
-          <version>3.6.1</version>
+          <version>3.9.1</version>
         </plugin>
         <plugin>
           <groupId>org.apache.maven.plugins</groupId>
           <artifactId>maven-jar-plugin</artifactId>
-          <version>3.4.2</version>
+          <version>3.5.1</version>
           <configuration>
             <archive>
               <manifest>
@@ -660,7 +660,7 @@
         <plugin>
           <groupId>org.apache.maven.plugins</groupId>
           <artifactId>maven-compiler-plugin</artifactId>
-          <version>3.14.1</version>
+          <version>3.16.0</version>
           <configuration>
             <parameters>true</parameters>
             <compilerArgs>
@@ -672,7 +672,7 @@
         <plugin>
           <groupId>org.apache.maven.plugins</groupId>
           <artifactId>maven-surefire-plugin</artifactId>
-          <version>3.5.6</version>
+          <version>3.7.0</version>
           <configuration>
             <argLine>${surefire.jvm} ${surefire.blockhound}</argLine>
             <trimStackTrace>false</trimStackTrace>
@@ -691,12 +691,12 @@
           <artifactId>protobuf-maven-plugin</artifactId>
           <version>${protobuf-plugin.version}</version>
           <configuration>
-            <protocVersion>${protobuf.version}</protocVersion>
+            <protoc>${oldest-protobuf.version}</protoc>
             <plugins>
               <plugin kind="binary-maven">
                 <groupId>io.grpc</groupId>
                 <artifactId>protoc-gen-grpc-java</artifactId>
-                <version>${grpc.version}</version>
+                <version>${oldest-grpc.version}</version>
                 <options>@generated=omit</options>
               </plugin>
             </plugins>
@@ -730,9 +730,13 @@
             <configuration>
               <rules>
                 <requireJavaVersion>
-                  <version>[17,)</version>
-                  <message>Inlay builds with JDK 17 or later.</message>
+                  <version>[25,)</version>
+                  <message>Inlay builds with JDK 25 or later.</message>
                 </requireJavaVersion>
+                <requireMavenVersion>
+                  <version>[3.10,)</version>
+                  <message>Inlay builds with Maven 3.10 or later, which ./mvnw downloads.</message>
+                </requireMavenVersion>
                 <requireProperty>
                   <!-- Helm wants Semantic Versioning; the tag of an image has no +, and becomes a label of Kubernetes. docker-bake.hcl has it, too. -->
                   <property>revision</property>
@@ -748,7 +752,7 @@
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-source-plugin</artifactId>
-        <version>3.3.1</version>
+        <version>3.5.0</version>
         <executions>
           <execution>
             <id>sources</id>
@@ -1017,7 +1021,7 @@
       </build>
     </profile>
     <profile>
-      <!-- ./mvnw -Pjavadoc -DskipTests package -pl :inlay-spring-boot-starter -am -->
+      <!-- ./mvnw -Pjavadoc -DskipTests package -pl :inlay-spring-boot4-starter -am -->
       <id>javadoc</id>
       <properties>
         <api.sources>${project.build.directory}/api-sources</api.sources>
@@ -1065,7 +1069,7 @@
           <plugin>
             <groupId>org.apache.maven.plugins</groupId>
             <artifactId>maven-javadoc-plugin</artifactId>
-            <version>3.11.3</version>
+            <version>3.12.0</version>
             <configuration>
               <!-- Only libraries are deployed. -->
               <skip>${maven.deploy.skip}</skip>
@@ -1100,15 +1104,15 @@
       </build>
     </profile>
     <profile>
-      <!-- The applications of this build on Spring Boot 4. Only their tests run. -->
-      <id>boot4</id>
+      <!-- The applications of the tests on Spring Boot 3.5. Only their tests run. -->
+      <id>boot3</id>
       <properties>
         <skipTests>true</skipTests>
         <excludedGroups/>
-        <application.spring-boot.version>${spring-boot4.version}</application.spring-boot.version>
-        <application.starter>inlay-spring-boot4-starter</application.starter>
-        <application.generation>boot4</application.generation>
-        <application.classes.folder>boot4/</application.classes.folder>
+        <application.spring-boot.version>${spring-boot3.version}</application.spring-boot.version>
+        <application.starter>inlay-spring-boot-starter</application.starter>
+        <application.generation>boot3</application.generation>
+        <application.classes.folder>boot3/</application.classes.folder>
       </properties>
     </profile>
     <profile>

@@ -12,7 +12,6 @@
   <description>Operator, injector, sentry and placement: one program, a role each or several in one process</description>
 
   <properties>
-    <spring-boot.version>${spring-boot4.version}</spring-boot.version>
     <!-- The runnable jar. -->
     <program>${project.artifactId}</program>
     <program.class>dev.inlay.controlplane.ControlPlane</program.class>

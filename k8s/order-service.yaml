@@ -60,7 +60,7 @@ spec:
           value: health
         - name: MANAGEMENT_ENDPOINTS_WEB_DISCOVERY_ENABLED
           value: "false"
-        - name: MANAGEMENT_ZIPKIN_TRACING_ENDPOINT
+        - name: MANAGEMENT_TRACING_EXPORT_ZIPKIN_ENDPOINT
           value: http://dapr-dashboard.dapr-system.svc.cluster.local:9411/api/v2/spans
         - name: MANAGEMENT_TRACING_SAMPLING_PROBABILITY
           value: "1.0"

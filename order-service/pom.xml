@@ -12,8 +12,6 @@
   <description>Sample: keeps orders in a state store</description>
 
   <properties>
-    <spring-boot.version>${application.spring-boot.version}</spring-boot.version>
-    <classes.folder>${application.classes.folder}</classes.folder>
     <!-- The jar that is there may have been repackaged. -->
     <maven.jar.forceCreation>true</maven.jar.forceCreation>
     <maven.deploy.skip>true</maven.deploy.skip>
@@ -22,7 +20,7 @@
   <dependencies>
     <dependency>
       <groupId>dev.inlay</groupId>
-      <artifactId>${application.starter}</artifactId>
+      <artifactId>inlay-spring-boot4-starter</artifactId>
     </dependency>
     <dependency>
       <groupId>org.springframework.boot</groupId>
@@ -37,12 +35,8 @@
       <artifactId>spring-boot-starter-actuator</artifactId>
     </dependency>
     <dependency>
-      <groupId>io.micrometer</groupId>
-      <artifactId>micrometer-tracing-bridge-brave</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>io.zipkin.reporter2</groupId>
-      <artifactId>zipkin-reporter-brave</artifactId>
+      <groupId>org.springframework.boot</groupId>
+      <artifactId>spring-boot-starter-zipkin</artifactId>
     </dependency>
   </dependencies>
 
@@ -73,18 +67,6 @@
           <groupId>org.springframework.boot</groupId>
           <artifactId>spring-boot-starter-test</artifactId>
           <scope>test</scope>
-        </dependency>
-      </dependencies>
-    </profile>
-    <profile>
-      <id>boot4</id>
-      <properties>
-        <skipTests>false</skipTests>
-      </properties>
-      <dependencies>
-        <dependency>
-          <groupId>org.springframework.boot</groupId>
-          <artifactId>spring-boot-starter-zipkin</artifactId>
         </dependency>
       </dependencies>
     </profile>

@@ -15,6 +15,26 @@
     <internal.protocols>${project.build.directory}/internal-protocols</internal.protocols>
   </properties>
 
+  <!-- The POM of a library decides what Spring Boot 3.5 gets: decision 0002. -->
+  <dependencyManagement>
+    <dependencies>
+      <dependency>
+        <groupId>io.grpc</groupId>
+        <artifactId>grpc-bom</artifactId>
+        <version>${oldest-grpc.version}</version>
+        <type>pom</type>
+        <scope>import</scope>
+      </dependency>
+      <dependency>
+        <groupId>com.google.protobuf</groupId>
+        <artifactId>protobuf-bom</artifactId>
+        <version>${oldest-protobuf.version}</version>
+        <type>pom</type>
+        <scope>import</scope>
+      </dependency>
+    </dependencies>
+  </dependencyManagement>
+
   <dependencies>
     <dependency>
       <!-- For the released classes that refer to it. Declare it nowhere else: Maven must find the version of Dapr's SDK nearer. -->
@@ -105,7 +125,7 @@
                 <importDependency>
                   <groupId>com.google.protobuf</groupId>
                   <artifactId>protobuf-java</artifactId>
-                  <version>${protobuf.version}</version>
+                  <version>${oldest-protobuf.version}</version>
                 </importDependency>
               </importDependencies>
             </configuration>
@@ -116,7 +136,7 @@
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-compiler-plugin</artifactId>
         <configuration combine.self="override">
-          <release>17</release>
+          <release>${maven.compiler.release}</release>
           <proc>none</proc>
         </configuration>
         <executions>

@@ -85,7 +85,7 @@
       </modules>
     </profile>
     <profile>
-      <id>boot4</id>
+      <id>boot3</id>
       <modules>
         <module>host-applications</module>
         <module>kotlin</module>

@@ -31,7 +31,7 @@
             <importDependency>
               <groupId>com.google.protobuf</groupId>
               <artifactId>protobuf-java</artifactId>
-              <version>${protobuf.version}</version>
+              <version>${oldest-protobuf.version}</version>
             </importDependency>
           </importDependencies>
         </configuration>

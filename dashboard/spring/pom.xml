@@ -12,6 +12,11 @@
   <name>Inlay :: dashboard</name>
   <description>The dashboard inside an application with a starter, for Spring MVC and WebFlux, on Spring Boot 3.5 and 4</description>
 
+  <properties>
+    <!-- Also runs on Spring Boot 3.5, so the compiler must refuse what only Spring 7 has. -->
+    <spring-boot.version>${spring-boot3.version}</spring-boot.version>
+  </properties>
+
   <dependencies>
     <dependency>
       <groupId>dev.inlay</groupId>

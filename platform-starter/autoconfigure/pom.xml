@@ -12,6 +12,11 @@
   <name>Inlay :: spring</name>
   <description>The runtime inside a Spring Boot application, the same for each generation of Spring Boot; comes with a starter</description>
 
+  <properties>
+    <!-- Also runs on Spring Boot 3.5, so the compiler must refuse what only Spring 7 has. -->
+    <spring-boot.version>${spring-boot3.version}</spring-boot.version>
+  </properties>
+
   <dependencies>
     <!-- First, because classes are looked for in the order of the jars, and most are those of Spring. -->
     <dependency>

@@ -12,6 +12,10 @@
   <name>Inlay :: starter :: slim</name>
   <description>Starter for Spring Boot 3.5: the runtime inside the application, and nothing that it can do without</description>
 
+  <properties>
+    <spring-boot.version>${spring-boot3.version}</spring-boot.version>
+  </properties>
+
   <dependencies>
     <!-- First, because classes are looked for in the order of the jars, and most are those of Spring. -->
     <dependency>

@@ -12,6 +12,10 @@
   <name>Inlay :: starter</name>
   <description>Spring Boot starter for new services: the slim one with the libraries for all its features</description>
 
+  <properties>
+    <spring-boot.version>${spring-boot3.version}</spring-boot.version>
+  </properties>
+
   <!--
     Not WebFlux: Spring Boot would make a web application of any that has it.
 

@@ -13,7 +13,6 @@
   <description>Starter for Spring Boot 4: the runtime inside the application, and nothing that it can do without</description>
 
   <properties>
-    <spring-boot.version>${spring-boot4.version}</spring-boot.version>
     <!-- That of Spring Boot 4.0.0, so that the compiler refuses a later method. -->
     <oldest-jackson3.version>3.0.2</oldest-jackson3.version>
   </properties>

@@ -12,10 +12,6 @@
   <name>Inlay :: starter for Spring Boot 4</name>
   <description>Starter for new services on Spring Boot 4: the slim one with the libraries for all its features</description>
 
-  <properties>
-    <spring-boot.version>${spring-boot4.version}</spring-boot.version>
-  </properties>
-
   <!--
     Not WebFlux: Spring Boot would make a web application of any that has it.
 

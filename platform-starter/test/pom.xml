@@ -12,6 +12,11 @@
   <name>Inlay :: test</name>
   <description>Virtual time, faults and test slices for applications with a starter, on Spring Boot 3.5 and 4</description>
 
+  <properties>
+    <!-- Also runs on Spring Boot 3.5, so the compiler must refuse what only Spring 7 has. -->
+    <spring-boot.version>${spring-boot3.version}</spring-boot.version>
+  </properties>
+
   <dependencies>
     <dependency>
       <groupId>dev.inlay</groupId>

@@ -49,7 +49,7 @@
     </dependency>
     <dependency>
       <groupId>dev.inlay</groupId>
-      <artifactId>inlay-spring-boot-starter</artifactId>
+      <artifactId>inlay-spring-boot4-starter</artifactId>
       <scope>test</scope>
     </dependency>
     <dependency>
@@ -159,7 +159,7 @@
     </dependency>
     <dependency>
       <groupId>com.tngtech.archunit</groupId>
-      <artifactId>archunit-junit5</artifactId>
+      <artifactId>archunit-junit6</artifactId>
       <scope>test</scope>
     </dependency>
     <dependency>

@@ -10,7 +10,7 @@
   <artifactId>inlay-background-work-tests</artifactId>
   <name>Inlay background work tests</name>
   <!-- Apart from tests/starter, whose web applications Spring Security would lock, and whose JVM must not get Reactor's hooks. -->
-  <description>The contract of jobs, reminders, listeners, bindings and activities, on Spring Boot 3.5 or with -Pboot4 on Spring Boot 4</description>
+  <description>The contract of jobs, reminders, listeners, bindings and activities, on Spring Boot 4 or with -Pboot3 on Spring Boot 3.5</description>
 
   <dependencies>
     <dependency>
@@ -68,7 +68,7 @@
 
   <profiles>
     <profile>
-      <id>boot4</id>
+      <id>boot3</id>
       <properties>
         <skipTests>false</skipTests>
       </properties>

@@ -14,19 +14,15 @@
   <dependencies>
     <dependency>
       <groupId>dev.inlay</groupId>
-      <artifactId>inlay-spring-boot-starter</artifactId>
+      <artifactId>inlay-spring-boot4-starter</artifactId>
     </dependency>
     <dependency>
       <groupId>org.springframework.boot</groupId>
-      <artifactId>spring-boot-starter-web</artifactId>
+      <artifactId>spring-boot-starter-webmvc</artifactId>
     </dependency>
     <dependency>
-      <groupId>io.micrometer</groupId>
-      <artifactId>micrometer-tracing-bridge-brave</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>io.zipkin.reporter2</groupId>
-      <artifactId>zipkin-reporter-brave</artifactId>
+      <groupId>org.springframework.boot</groupId>
+      <artifactId>spring-boot-starter-zipkin</artifactId>
     </dependency>
     <dependency>
       <groupId>dev.inlay</groupId>
@@ -75,7 +71,7 @@
     <dependency>
       <groupId>com.github.kagkarlsson</groupId>
       <artifactId>db-scheduler</artifactId>
-      <version>16.7.1</version>
+      <version>16.12.0</version>
     </dependency>
     <!-- Only the JVMs of the benchmarks of jobs get it, because it changes the auto-configuration: see the profile bench. -->
     <dependency>
@@ -219,30 +215,6 @@
             </exclusion>
           </exclusions>
         </dependency>
-        <dependency>
-          <groupId>dev.inlay</groupId>
-          <artifactId>inlay-startup-plain-boot4</artifactId>
-          <version>${project.version}</version>
-          <type>pom</type>
-          <exclusions>
-            <exclusion>
-              <groupId>*</groupId>
-              <artifactId>*</artifactId>
-            </exclusion>
-          </exclusions>
-        </dependency>
-        <dependency>
-          <groupId>dev.inlay</groupId>
-          <artifactId>inlay-startup-slim-boot4</artifactId>
-          <version>${project.version}</version>
-          <type>pom</type>
-          <exclusions>
-            <exclusion>
-              <groupId>*</groupId>
-              <artifactId>*</artifactId>
-            </exclusion>
-          </exclusions>
-        </dependency>
       </dependencies>
       <build>
         <plugins>
@@ -267,6 +239,22 @@
                     <artifactItem>
                       <groupId>org.springframework</groupId>
                       <artifactId>spring-tx</artifactId>
+                    </artifactItem>
+                    <artifactItem>
+                      <groupId>org.springframework.boot</groupId>
+                      <artifactId>spring-boot-jdbc</artifactId>
+                    </artifactItem>
+                    <artifactItem>
+                      <groupId>org.springframework.boot</groupId>
+                      <artifactId>spring-boot-sql</artifactId>
+                    </artifactItem>
+                    <artifactItem>
+                      <groupId>org.springframework.boot</groupId>
+                      <artifactId>spring-boot-transaction</artifactId>
+                    </artifactItem>
+                    <artifactItem>
+                      <groupId>org.springframework.boot</groupId>
+                      <artifactId>spring-boot-persistence</artifactId>
                     </artifactItem>
                     <artifactItem>
                       <groupId>com.zaxxer</groupId>
@@ -295,6 +283,22 @@
                     <artifactItem>
                       <groupId>org.springframework</groupId>
                       <artifactId>spring-tx</artifactId>
+                    </artifactItem>
+                    <artifactItem>
+                      <groupId>org.springframework.boot</groupId>
+                      <artifactId>spring-boot-jdbc</artifactId>
+                    </artifactItem>
+                    <artifactItem>
+                      <groupId>org.springframework.boot</groupId>
+                      <artifactId>spring-boot-sql</artifactId>
+                    </artifactItem>
+                    <artifactItem>
+                      <groupId>org.springframework.boot</groupId>
+                      <artifactId>spring-boot-transaction</artifactId>
+                    </artifactItem>
+                    <artifactItem>
+                      <groupId>org.springframework.boot</groupId>
+                      <artifactId>spring-boot-persistence</artifactId>
                     </artifactItem>
                     <artifactItem>
                       <groupId>com.zaxxer</groupId>
@@ -330,7 +334,6 @@
                     <artifactItem>
                       <groupId>com.zaxxer</groupId>
                       <artifactId>HikariCP</artifactId>
-                      <version>7.1.0</version>
                     </artifactItem>
                     <artifactItem>
                       <groupId>tools.jackson.core</groupId>

@@ -12,7 +12,7 @@
   <description>The dashboard in Chromium, with the samples. Run ./mvnw package -DskipTests first, then ./mvnw -Pbrowser -pl tests/browser verify</description>
 
   <properties>
-    <axe.version>4.11.1</axe.version>
+    <axe.version>4.14.1</axe.version>
   </properties>
 
   <dependencies>

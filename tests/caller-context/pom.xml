@@ -62,7 +62,7 @@
 
   <profiles>
     <profile>
-      <id>boot4</id>
+      <id>boot3</id>
       <properties>
         <skipTests>false</skipTests>
       </properties>

@@ -14,12 +14,12 @@
   <dependencies>
     <dependency>
       <groupId>dev.inlay</groupId>
-      <artifactId>inlay-spring-boot-starter</artifactId>
+      <artifactId>inlay-spring-boot4-starter</artifactId>
       <scope>test</scope>
     </dependency>
     <dependency>
       <groupId>org.springframework.boot</groupId>
-      <artifactId>spring-boot-starter-web</artifactId>
+      <artifactId>spring-boot-starter-webmvc</artifactId>
       <scope>test</scope>
     </dependency>
     <dependency>
@@ -36,7 +36,7 @@
     <!-- The guides name its properties. -->
     <dependency>
       <groupId>io.github.resilience4j</groupId>
-      <artifactId>resilience4j-spring-boot3</artifactId>
+      <artifactId>resilience4j-spring-boot4</artifactId>
       <scope>test</scope>
     </dependency>
     <!-- Manifests in the guides have components of these types. -->

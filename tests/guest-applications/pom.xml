@@ -13,7 +13,7 @@
   <description>Spring Boot applications with tests that must pass with each starter and without</description>
 
   <properties>
-    <!-- The complete one: -Dguest.starter=inlay-spring-boot-starter; with -Pboot4 inlay-spring-boot4-starter -->
+    <!-- The complete one: -Dguest.starter=inlay-spring-boot4-starter; with -Pboot3 inlay-spring-boot-starter -->
     <guest.starter>${application.starter}-slim</guest.starter>
     <guest.sources>src/test/java</guest.sources>
   </properties>
@@ -45,11 +45,11 @@
 
   <profiles>
     <profile>
-      <!-- The same applications after what Spring Boot's migration guide asks for: classes are imported from other packages. -->
-      <id>boot4</id>
+      <!-- The same applications on Spring Boot 3.5, which has these classes in other packages. -->
+      <id>boot3</id>
       <properties>
         <skipTests>false</skipTests>
-        <guest.sources>target/boot4/java</guest.sources>
+        <guest.sources>target/boot3/java</guest.sources>
       </properties>
       <build>
         <plugins>
@@ -58,35 +58,35 @@
             <artifactId>maven-antrun-plugin</artifactId>
             <executions>
               <execution>
-                <id>migrate-to-spring-boot-4</id>
+                <id>imports-of-spring-boot-3</id>
                 <phase>generate-test-sources</phase>
                 <goals>
                   <goal>run</goal>
                 </goals>
                 <configuration>
                   <target>
-                    <copy todir="target/boot4/java" overwrite="true">
+                    <copy todir="target/boot3/java" overwrite="true">
                       <fileset dir="src/test/java" erroronmissingdir="false"/>
                       <filterchain>
                         <tokenfilter>
-                          <replacestring from="org.springframework.boot.test.autoconfigure.web.servlet.AutoConfigureMockMvc" to="org.springframework.boot.webmvc.test.autoconfigure.AutoConfigureMockMvc"/>
-                          <replacestring from="org.springframework.boot.test.autoconfigure.orm.jpa." to="org.springframework.boot.data.jpa.test.autoconfigure."/>
-                          <replacestring from="org.springframework.boot.test.autoconfigure.graphql.tester." to="org.springframework.boot.graphql.test.autoconfigure.tester."/>
-                          <replacestring from="org.springframework.boot.test.autoconfigure.actuate.observability.AutoConfigureObservability" to="org.springframework.boot.micrometer.tracing.test.autoconfigure.AutoConfigureTracing"/>
-                          <replacestring from="@AutoConfigureObservability" to="@AutoConfigureTracing"/>
-                          <replacestring from="org.springframework.boot.actuate.autoconfigure.security.servlet." to="org.springframework.boot.security.autoconfigure.actuate.web.servlet."/>
-                          <replacestring from="org.springframework.boot.autoconfigure.security.servlet.SecurityAuto" to="org.springframework.boot.security.autoconfigure.web.servlet.ServletWebSecurityAuto"/>
-                          <replacestring from=" SecurityAutoConfiguration" to=" ServletWebSecurityAutoConfiguration"/>
-                          <replacestring from="{SecurityAutoConfiguration" to="{ServletWebSecurityAutoConfiguration"/>
-                          <replacestring from="org.springframework.batch.core.Job" to="org.springframework.batch.core.job.Job"/>
-                          <replacestring from="org.springframework.batch.core.Step" to="org.springframework.batch.core.step.Step"/>
-                          <replacestring from="org.springframework.batch.item." to="org.springframework.batch.infrastructure.item."/>
-                          <replacestring from="org.springframework.boot.autoconfigure.jdbc." to="org.springframework.boot.jdbc.autoconfigure."/>
-                          <replacestring from="org.springframework.boot.autoconfigure.data.redis." to="org.springframework.boot.data.redis.autoconfigure."/>
-                          <replacestring from="RedisAutoConfiguration" to="DataRedisAutoConfiguration"/>
-                          <replacestring from="RedisReactiveAutoConfiguration" to="DataRedisReactiveAutoConfiguration"/>
-                          <replacestring from="org.springframework.boot.web.client.RestTemplateBuilder" to="org.springframework.boot.restclient.RestTemplateBuilder"/>
-                          <replacestring from="com.fasterxml.jackson.databind.ObjectMapper" to="tools.jackson.databind.ObjectMapper"/>
+                          <replacestring from="org.springframework.boot.webmvc.test.autoconfigure.AutoConfigureMockMvc" to="org.springframework.boot.test.autoconfigure.web.servlet.AutoConfigureMockMvc"/>
+                          <replacestring from="org.springframework.boot.data.jpa.test.autoconfigure." to="org.springframework.boot.test.autoconfigure.orm.jpa."/>
+                          <replacestring from="org.springframework.boot.graphql.test.autoconfigure.tester." to="org.springframework.boot.test.autoconfigure.graphql.tester."/>
+                          <replacestring from="org.springframework.boot.micrometer.tracing.test.autoconfigure.AutoConfigureTracing" to="org.springframework.boot.test.autoconfigure.actuate.observability.AutoConfigureObservability"/>
+                          <replacestring from="@AutoConfigureTracing" to="@AutoConfigureObservability"/>
+                          <replacestring from="org.springframework.boot.security.autoconfigure.actuate.web.servlet." to="org.springframework.boot.actuate.autoconfigure.security.servlet."/>
+                          <replacestring from="org.springframework.boot.security.autoconfigure.web.servlet.ServletWebSecurityAuto" to="org.springframework.boot.autoconfigure.security.servlet.SecurityAuto"/>
+                          <replacestring from=" ServletWebSecurityAutoConfiguration" to=" SecurityAutoConfiguration"/>
+                          <replacestring from="{ServletWebSecurityAutoConfiguration" to="{SecurityAutoConfiguration"/>
+                          <replacestring from="org.springframework.batch.core.job.Job" to="org.springframework.batch.core.Job"/>
+                          <replacestring from="org.springframework.batch.core.step.Step" to="org.springframework.batch.core.Step"/>
+                          <replacestring from="org.springframework.batch.infrastructure.item." to="org.springframework.batch.item."/>
+                          <replacestring from="org.springframework.boot.jdbc.autoconfigure." to="org.springframework.boot.autoconfigure.jdbc."/>
+                          <replacestring from="org.springframework.boot.data.redis.autoconfigure." to="org.springframework.boot.autoconfigure.data.redis."/>
+                          <replacestring from="DataRedisAutoConfiguration" to="RedisAutoConfiguration"/>
+                          <replacestring from="DataRedisReactiveAutoConfiguration" to="RedisReactiveAutoConfiguration"/>
+                          <replacestring from="org.springframework.boot.restclient.RestTemplateBuilder" to="org.springframework.boot.web.client.RestTemplateBuilder"/>
+                          <replacestring from="tools.jackson.databind.ObjectMapper" to="com.fasterxml.jackson.databind.ObjectMapper"/>
                         </tokenfilter>
                       </filterchain>
                     </copy>

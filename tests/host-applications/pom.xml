@@ -34,7 +34,6 @@
             <configuration>
               <includeScope>runtime</includeScope>
               <outputFile>${project.build.directory}/${classes.folder}runtime.classpath</outputFile>
-              <silent>true</silent>
             </configuration>
           </execution>
         </executions>

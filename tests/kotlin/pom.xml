@@ -13,7 +13,7 @@
 
   <properties>
     <!-- The one that Spring Boot manages. An imported BOM does not pass it on to plugins. -->
-    <kotlin.version>1.9.25</kotlin.version>
+    <kotlin.version>2.4.21</kotlin.version>
   </properties>
 
   <dependencies>
@@ -85,10 +85,12 @@
 
   <profiles>
     <profile>
-      <id>boot4</id>
+      <id>boot3</id>
       <properties>
         <skipTests>false</skipTests>
-        <kotlin.version>2.4.21</kotlin.version>
+        <kotlin.version>1.9.25</kotlin.version>
+        <!-- The newest that this compiler writes. -->
+        <maven.compiler.release>21</maven.compiler.release>
       </properties>
     </profile>
   </profiles>

@@ -9,7 +9,12 @@
   </parent>
   <artifactId>inlay-outbox-tests</artifactId>
   <name>Inlay :: tests :: outbox</name>
-  <description>The outbox, the inbox and state in the transactions of applications with JPA and R2DBC, on Spring Boot 3.5 or with -Pboot4 on Spring Boot 4</description>
+  <description>The outbox, the inbox and state in the transactions of applications with JPA and R2DBC, on Spring Boot 4 or with -Pboot3 on Spring Boot 3.5</description>
+
+  <properties>
+    <!-- The profiles that add this module skip the tests of the others. -->
+    <skipTests>false</skipTests>
+  </properties>
 
   <dependencies>
     <dependency>
@@ -81,14 +86,12 @@
     <dependency>
       <groupId>org.jdbi</groupId>
       <artifactId>jdbi3-core</artifactId>
-      <version>3.55.0</version>
+      <version>3.56.0</version>
       <scope>test</scope>
     </dependency>
     <dependency>
       <groupId>org.jooq</groupId>
       <artifactId>jooq</artifactId>
-      <!-- The last line for Java 17. -->
-      <version>3.19.40</version>
       <scope>test</scope>
     </dependency>
     <dependency>
@@ -181,9 +184,9 @@
   <profiles>
     <profile>
       <id>boot4</id>
-      <properties>
-        <skipTests>false</skipTests>
-      </properties>
+      <activation>
+        <activeByDefault>true</activeByDefault>
+      </activation>
       <dependencies>
         <dependency>
           <groupId>org.springframework.boot</groupId>
@@ -203,10 +206,8 @@
       </dependencies>
     </profile>
     <profile>
-      <id>brokers</id>
-      <properties>
-        <skipTests>false</skipTests>
-      </properties>
+      <!-- Takes the place of the profile above. -->
+      <id>boot3</id>
     </profile>
   </profiles>
 </project>

@@ -33,7 +33,7 @@
     </dependency>
     <dependency>
       <groupId>dev.inlay</groupId>
-      <artifactId>inlay-spring-boot-starter</artifactId>
+      <artifactId>inlay-spring-boot4-starter</artifactId>
       <scope>test</scope>
     </dependency>
     <dependency>

@@ -9,7 +9,7 @@
   </parent>
   <artifactId>inlay-starter-tests</artifactId>
   <name>Inlay :: tests :: starter</name>
-  <description>The starter in applications, on Spring Boot 3.5 or with -Pboot4 on Spring Boot 4</description>
+  <description>The starter in applications, on Spring Boot 4 or with -Pboot3 on Spring Boot 3.5</description>
 
   <properties>
     <!-- These tests begin last and take longest. -->
@@ -69,7 +69,7 @@
     </dependency>
     <dependency>
       <groupId>com.tngtech.archunit</groupId>
-      <artifactId>archunit-junit5</artifactId>
+      <artifactId>archunit-junit6</artifactId>
       <scope>test</scope>
     </dependency>
     <dependency>
@@ -198,9 +198,9 @@
     <profile>
       <!-- Spring Boot 4 configures what has a starter among the dependencies, not what is on the class path. -->
       <id>boot4</id>
-      <properties>
-        <skipTests>false</skipTests>
-      </properties>
+      <activation>
+        <activeByDefault>true</activeByDefault>
+      </activation>
       <dependencies>
         <dependency>
           <groupId>org.springframework.boot</groupId>
@@ -223,6 +223,13 @@
           <scope>test</scope>
         </dependency>
       </dependencies>
+    </profile>
+    <profile>
+      <!-- Takes the place of the profile above. -->
+      <id>boot3</id>
+      <properties>
+        <skipTests>false</skipTests>
+      </properties>
     </profile>
   </profiles>
 </project>

@@ -42,7 +42,6 @@
             <configuration>
               <includeScope>runtime</includeScope>
               <outputFile>${project.build.directory}/${classes.folder}runtime.classpath</outputFile>
-              <silent>true</silent>
             </configuration>
           </execution>
         </executions>
@@ -56,8 +55,6 @@
       <id>bench</id>
       <modules>
         <module>jdbc</module>
-        <module>plain-boot4</module>
-        <module>slim-boot4</module>
       </modules>
       <build>
         <plugins>

@@ -33,6 +33,9 @@
   <profiles>
     <profile>
       <id>boot4</id>
+      <activation>
+        <activeByDefault>true</activeByDefault>
+      </activation>
       <dependencies>
         <dependency>
           <groupId>org.springframework.boot</groupId>
@@ -40,6 +43,10 @@
           <scope>test</scope>
         </dependency>
       </dependencies>
+    </profile>
+    <profile>
+      <!-- Takes the place of the profile above. -->
+      <id>boot3</id>
     </profile>
   </profiles>
 </project>

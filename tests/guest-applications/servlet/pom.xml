@@ -50,6 +50,9 @@
   <profiles>
     <profile>
       <id>boot4</id>
+      <activation>
+        <activeByDefault>true</activeByDefault>
+      </activation>
       <dependencies>
         <dependency>
           <groupId>org.springframework.boot</groupId>
@@ -77,6 +80,10 @@
           <scope>test</scope>
         </dependency>
       </dependencies>
+    </profile>
+    <profile>
+      <!-- Takes the place of the profile above. -->
+      <id>boot3</id>
     </profile>
   </profiles>
 </project>

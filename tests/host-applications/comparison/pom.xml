@@ -52,7 +52,7 @@
 
   <profiles>
     <profile>
-      <id>boot4</id>
+      <id>boot3</id>
       <properties>
         <skipTests>false</skipTests>
       </properties>

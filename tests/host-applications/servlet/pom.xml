@@ -12,7 +12,7 @@
   <description>Spring MVC, JPA with Flyway, Modulith, Security, Kafka, Batch and OpenTelemetry</description>
 
   <properties>
-    <spring-modulith.version>1.4.13</spring-modulith.version>
+    <spring-modulith.version>2.1.1</spring-modulith.version>
   </properties>
 
   <dependencies>
@@ -62,9 +62,9 @@
   <profiles>
     <profile>
       <id>boot4</id>
-      <properties>
-        <spring-modulith.version>2.1.1</spring-modulith.version>
-      </properties>
+      <activation>
+        <activeByDefault>true</activeByDefault>
+      </activation>
       <dependencies>
         <dependency>
           <groupId>org.springframework.boot</groupId>
@@ -83,6 +83,13 @@
           <artifactId>spring-boot-micrometer-tracing-opentelemetry</artifactId>
         </dependency>
       </dependencies>
+    </profile>
+    <profile>
+      <!-- Takes the place of the profile above. -->
+      <id>boot3</id>
+      <properties>
+        <spring-modulith.version>1.4.13</spring-modulith.version>
+      </properties>
     </profile>
   </profiles>
 </project>

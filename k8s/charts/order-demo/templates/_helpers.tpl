@@ -56,7 +56,7 @@ spec:
         - name: MANAGEMENT_ENDPOINTS_WEB_DISCOVERY_ENABLED
           value: "false"
         {{- if $traces }}
-        - name: MANAGEMENT_ZIPKIN_TRACING_ENDPOINT
+        - name: MANAGEMENT_TRACING_EXPORT_ZIPKIN_ENDPOINT
           value: {{ $traces }}
         - name: MANAGEMENT_TRACING_SAMPLING_PROBABILITY
           value: "1.0"

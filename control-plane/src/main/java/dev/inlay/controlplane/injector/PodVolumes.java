@@ -39,7 +39,11 @@ final class PodVolumes {
                 .withNewProjected()
                 .withDefaultMode(0644)
                 .addNewSource()
-                .withNewServiceAccountToken(audience, TOKEN_SECONDS, "token")
+                .withNewServiceAccountToken()
+                .withAudience(audience)
+                .withExpirationSeconds(TOKEN_SECONDS)
+                .withPath("token")
+                .endServiceAccountToken()
                 .endSource()
                 .endProjected()
                 .build();

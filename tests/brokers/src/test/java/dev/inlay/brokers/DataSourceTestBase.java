@@ -63,7 +63,7 @@ abstract class DataSourceTestBase {
     @TempDir
     Path folder;
 
-    @EnableAutoConfiguration(excludeName = "org.springframework.boot.autoconfigure.jdbc.DataSourceAutoConfiguration")
+    @EnableAutoConfiguration(excludeName = "org.springframework.boot.jdbc.autoconfigure.DataSourceAutoConfiguration")
     static class Application {}
 
     static class Handlers {

@@ -3,7 +3,6 @@ package com.example.agent;
 import com.example.agent.Conversation.Call;
 import com.example.agent.Conversation.Reply;
 import com.example.agent.Conversation.Step;
-import com.fasterxml.jackson.core.JacksonException;
 import dev.inlay.workflow.Activities;
 import dev.inlay.workflow.Activity;
 import java.util.ArrayList;
@@ -11,6 +10,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
+import org.springframework.ai.chat.client.AdvisorParams;
 import org.springframework.ai.chat.client.ChatClient;
 import org.springframework.ai.chat.messages.AssistantMessage;
 import org.springframework.ai.chat.messages.AssistantMessage.ToolCall;
@@ -20,11 +20,11 @@ import org.springframework.ai.chat.messages.ToolResponseMessage.ToolResponse;
 import org.springframework.ai.chat.messages.UserMessage;
 import org.springframework.ai.chat.model.ChatResponse;
 import org.springframework.ai.chat.model.Generation;
-import org.springframework.ai.model.tool.ToolCallingChatOptions;
 import org.springframework.ai.support.ToolCallbacks;
 import org.springframework.ai.tool.ToolCallback;
 import org.springframework.ai.tool.execution.ToolExecutionException;
 import org.springframework.util.StringUtils;
+import tools.jackson.core.JacksonException;
 
 @Activities
 class AgentActivities {
@@ -42,10 +42,8 @@ class AgentActivities {
             tools.put(tool.getToolDefinition().name(), tool);
         }
         chat = builder.defaultSystem("You answer the support tickets of a shop. Look up an order before you refund it.")
-                .defaultToolCallbacks(List.copyOf(tools.values()))
-                .defaultOptions(ToolCallingChatOptions.builder()
-                        .internalToolExecutionEnabled(false)
-                        .build())
+                .defaultTools(List.copyOf(tools.values()))
+                .defaultAdvisors(AdvisorParams.toolCallingAdvisorAutoRegister(false))
                 .build();
     }
 

@@ -12,7 +12,9 @@ import org.springframework.ai.chat.messages.ToolResponseMessage.ToolResponse;
 import org.springframework.ai.chat.model.ChatModel;
 import org.springframework.ai.chat.model.ChatResponse;
 import org.springframework.ai.chat.model.Generation;
+import org.springframework.ai.chat.prompt.ChatOptions;
 import org.springframework.ai.chat.prompt.Prompt;
+import org.springframework.ai.model.tool.ToolCallingChatOptions;
 import org.springframework.context.annotation.Primary;
 
 @Primary
@@ -44,6 +46,12 @@ class ScriptedModel implements ChatModel {
         List<Message> messages = prompts.get(prompts.size() - 1).getInstructions();
         ToolResponseMessage last = (ToolResponseMessage) messages.get(messages.size() - 1);
         return last.getResponses().stream().map(ToolResponse::responseData).toList();
+    }
+
+    /** The client offers tools only to a model whose options can hold them. */
+    @Override
+    public ChatOptions getOptions() {
+        return ToolCallingChatOptions.builder().build();
     }
 
     @Override

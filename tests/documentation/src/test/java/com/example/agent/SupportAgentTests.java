@@ -211,14 +211,15 @@ class SupportAgentTests {
 
     @Test
     void springAiOffersTheToolsButDoesNotRunThem() {
-        model.answers("Hello.");
+        model.calls(REFUND);
 
         open();
 
         ToolCallingChatOptions options =
                 (ToolCallingChatOptions) model.prompts.get(0).getOptions();
         assertThat(options.getToolCallbacks()).hasSize(2);
-        assertThat(options.getInternalToolExecutionEnabled()).isFalse();
+        assertThat(model.prompts).hasSize(1);
+        verifyNoInteractions(orders);
     }
 
     private static ToolCall find(String orderId) {

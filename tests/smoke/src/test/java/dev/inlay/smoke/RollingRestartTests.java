@@ -111,7 +111,7 @@ class RollingRestartTests {
                         "--spring.reactor.netty.shutdown-quiet-period=0s",
                         "--server.address=127.0.0.1",
                         "--server.port=0",
-                        "--management.tracing.enabled=false",
+                        "--management.tracing.export.enabled=false",
                         "--spring.data.redis.repositories.enabled=false",
                         "--inlay.resources-paths=" + resources,
                         "--inlay.shutdown-grace=25s",

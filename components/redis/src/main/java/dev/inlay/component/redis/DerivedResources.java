@@ -5,7 +5,6 @@ import io.lettuce.core.event.EventPublisherOptions;
 import io.lettuce.core.metrics.CommandLatencyRecorder;
 import io.lettuce.core.resource.ClientResources;
 import io.lettuce.core.resource.Delay;
-import io.lettuce.core.resource.DnsResolver;
 import io.lettuce.core.resource.EventLoopGroupProvider;
 import io.lettuce.core.resource.NettyCustomizer;
 import io.lettuce.core.resource.SocketAddressResolver;
@@ -77,13 +76,6 @@ final class DerivedResources implements ClientResources {
     @Override
     public int computationThreadPoolSize() {
         return shared.computationThreadPoolSize();
-    }
-
-    /** Not called by Lettuce 6, and removed in Lettuce 7, so it must not be passed on. */
-    @Override
-    @Deprecated
-    public DnsResolver dnsResolver() {
-        return DnsResolver.unresolved();
     }
 
     @Override

@@ -4,10 +4,9 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Map;
 import javax.sql.DataSource;
-import org.springframework.boot.context.properties.bind.Bindable;
 import org.springframework.boot.context.properties.bind.Binder;
 import org.springframework.boot.context.properties.source.MapConfigurationPropertySource;
-import org.springframework.boot.jdbc.DataSourceBuilder;
+import org.springframework.util.ClassUtils;
 
 /** What a JVM with DBOS needs. */
 public final class DbosSetup {
@@ -25,11 +24,10 @@ public final class DbosSetup {
 
     /** Returns a pool of HikariCP. */
     public static DataSource pool(String url, int size) {
-        DataSource pool =
-                DataSourceBuilder.create().url(url).username(Postgres.USER).build();
         // By name, because only the JVM of DBOS has the class.
-        new Binder(new MapConfigurationPropertySource(Map.of("maximum-pool-size", size)))
-                .bind("", Bindable.ofInstance(pool));
-        return pool;
+        Class<?> hikari = ClassUtils.resolveClassName("com.zaxxer.hikari.HikariDataSource", null);
+        Map<String, Object> settings = Map.of("jdbc-url", url, "username", Postgres.USER, "maximum-pool-size", size);
+        return new Binder(new MapConfigurationPropertySource(settings))
+                .bindOrCreate("", hikari.asSubclass(DataSource.class));
     }
 }

@@ -10,7 +10,7 @@ import org.jspecify.annotations.Nullable;
 /** Properties of the Spring Boot applications in the benchmarks. */
 public final class SpringApplications {
 
-    private static final String TRACING = "org.springframework.boot.actuate.autoconfigure.tracing.";
+    private static final String TRACING = "org.springframework.boot.micrometer.tracing.";
 
     private SpringApplications() {}
 
@@ -31,12 +31,16 @@ public final class SpringApplications {
                 "--inlay.defaults=3",
                 "--inlay.host-address=127.0.0.1"));
         if (zipkin == null) {
-            arguments.add(Stream.of("Brave", "MicrometerTracing", "NoopTracer", "zipkin.Zipkin")
-                    .map(name -> TRACING + name + "AutoConfiguration")
+            arguments.add(Stream.of(
+                            TRACING + "brave.autoconfigure.Brave",
+                            TRACING + "autoconfigure.MicrometerTracing",
+                            TRACING + "autoconfigure.NoopTracer",
+                            "org.springframework.boot.zipkin.autoconfigure.Zipkin")
+                    .map(name -> name + "AutoConfiguration")
                     .collect(Collectors.joining(",", "--spring.autoconfigure.exclude=", "")));
         } else {
             arguments.add("--management.tracing.sampling.probability=1");
-            arguments.add("--management.zipkin.tracing.endpoint=" + zipkin);
+            arguments.add("--management.tracing.export.zipkin.endpoint=" + zipkin);
         }
         arguments.addAll(others);
         return arguments.toArray(String[]::new);

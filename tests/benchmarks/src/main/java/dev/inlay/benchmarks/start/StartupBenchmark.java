@@ -19,7 +19,6 @@ public final class StartupBenchmark {
     private static final String SLIM = "start of an application, slim starter";
     private static final String COMPLETE = "start of an application, complete starter";
     private static final String EXTRACTED = "start of an application, slim starter, extracted, class archive";
-    private static final String BOOT_4 = "start of an application, slim starter, Spring Boot 4";
 
     private static final String JOBS = "start of an application with jobs in PostgreSQL";
     private static final String JOBS_OF_LIBRARY =
@@ -68,9 +67,7 @@ public final class StartupBenchmark {
         int half = (all + 1) / 2;
         List<Lineup> lineups = new ArrayList<>(List.of(
                 new Lineup(SLIM, slim, all),
-                new Lineup(COMPLETE, built(rig, plain, "complete"), half),
-                new Lineup(
-                        BOOT_4, built(rig, Application.built(rig, Contender.RAW, "plain-boot4"), "slim-boot4"), all)));
+                new Lineup(COMPLETE, built(rig, plain, "complete"), half)));
         lineups.removeIf(lineup -> !rig.settings().includes(lineup.work()));
         if (rig.settings().includes(EXTRACTED)) {
             Attempt.of(EXTRACTED, () -> new Lineup(EXTRACTED, extracted(slim), half))

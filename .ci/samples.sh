@@ -1,5 +1,5 @@
 #!/usr/bin/env bash
-# Types the README's first command, waits until the samples have persisted an order, and stops them.
+# Types the README's first command, waits until the samples have persisted an order, and stops them. No JVM may warn.
 # usage: samples.sh FOLDER     an empty folder, which replaces the home folder, so that no order of an earlier run is found
 set -euo pipefail
 log=$1/output.txt
@@ -12,6 +12,7 @@ fail() {
   exit 1
 }
 
+touch "$1/started"
 MAVEN_USER_HOME=${MAVEN_USER_HOME:-$HOME/.m2} HOME=$1 ./inlay run -f . >"$log" 2>&1 </dev/null &
 run=$!
 trap 'kill $run 2>/dev/null || true' EXIT
@@ -24,3 +25,14 @@ python3 -c 'import http.client as h; c = h.HTTPConnection("localhost", 3000, tim
   grep '"orderId":[1-9]' || fail 'order-service does not return the order.'
 kill $run
 wait $run || fail 'The samples did not stop cleanly.'
+
+# Warnings about native access and sun.misc.Unsafe, about options, and those of the JVM's own log, such as of class archives. The control
+# plane and the build write to files.
+logs=("$log" "$1/.inlay/control-plane.log")
+build_log=cli/target/inlay-build.log
+[ ! "$build_log" -nt "$1/started" ] || logs+=("$build_log")
+output=$(cat "${logs[@]}")
+if grep -E 'WARNING: |VM warning: |\[(warning|error) *\]\[' <<<"$output"; then
+  echo 'A JVM has printed a warning.'
+  exit 1
+fi

@@ -7,10 +7,10 @@ set -eu
 jar=${1:?usage: program.sh JAR}
 work=$(mktemp -d)
 
-# archive JAR CLASSES     makes JAR's archive beside it
+# archive JAR CLASSES [OPTION]     makes JAR's archive beside it. The JVM reports an error if its options for modules differ at the start.
 archive() {
   java -Xshare:dump -XX:SharedClassListFile="$2" -XX:SharedArchiveFile="${1%.jar}.jsa" -XX:+UseSerialGC \
-    --enable-native-access=ALL-UNNAMED -Xlog:disable -Xlog:all=error:stderr -jar "$1" >/dev/null
+    ${3:+"$3"} -Xlog:disable -Xlog:all=error:stderr -jar "$1" >/dev/null
 }
 
 # A container whose root file system is read-only has no place to unpack native libraries.
@@ -41,6 +41,7 @@ if [ -f "$classes" ]; then
   native_libraries "$jar" /opt/inlay/lib
   touch -d @0 "$program"
   ln -s /opt/inlay/bin/* /
+  archive "$program" "$classes" --enable-native-access=ALL-UNNAMED
 else
   program=/app/service.jar
   java -Djarmode=tools -jar "$jar" extract --destination /app
@@ -52,5 +53,5 @@ else
   # Services of one machine find each other there; a volume that is mounted there takes on its owner.
   mkdir /registry
   chown inlay:inlay /registry
+  archive $program "$classes"
 fi
-archive $program "$classes"

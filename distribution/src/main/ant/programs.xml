@@ -85,6 +85,7 @@
       <manifest>
         <attribute name="Main-Class" value="${program.class}"/>
         <attribute name="Implementation-Version" value="${project.version}"/>
+        <attribute name="Enable-Native-Access" value="ALL-UNNAMED"/>
         <attribute name="Class-Path" value="${libraries}"/>
       </manifest>
     </jar>

@@ -33,7 +33,7 @@ class LauncherTests {
     void prepare() throws IOException {
         folder = temporary.toRealPath().resolve("with a blank");
         java = folder.resolve("jdk");
-        write("jdk/release", "JAVA_VERSION=\"17.0.1\"\n");
+        write("jdk/release", "JAVA_VERSION=\"25.0.1\"\n");
         script("jdk/bin/javac", "");
         script("jdk/bin/java", "for argument in \"$@\"; do echo \"$argument\"; done\n");
     }
@@ -89,6 +89,22 @@ class LauncherTests {
                             || argument.startsWith("dev.inlay.")
                             || argument.equals("an argument"));
         }
+    }
+
+    @Test
+    void anOlderJdkIsRefusedWithItsVersion() throws Exception {
+        write("jdk/release", "JAVA_VERSION=\"24.0.2\"\n");
+        // Without the JDK that macOS would find.
+        Path launcher = repository("inlay").resolve("cli/src/main/launcher/launcher.sh");
+        Files.writeString(launcher, Files.readString(launcher).replace("/usr/libexec/", "/absent/"));
+        ProcessBuilder builder = new ProcessBuilder("sh", folder + "/inlay/inlay").redirectErrorStream(true);
+        builder.environment().put("JAVA_HOME", java.toString());
+        builder.environment().merge("PATH", java + "/bin", (path, first) -> first + ":" + path);
+        Process process = builder.start();
+
+        assertThat(process.inputReader().readAllAsString())
+                .contains("Inlay needs a JDK 25 or later", "JAVA_HOME  " + java + ": Java 24");
+        assertThat(process.waitFor()).isOne();
     }
 
     private Path repository(String place) throws IOException {

@@ -42,6 +42,9 @@ final class SidecarValidator implements Validator, AutoCloseable {
                         java.toString(),
                         "-XX:TieredStopAtLevel=1",
                         "-XX:+UseSerialGC",
+                        // As in the sidecar's launcher: CEL, which reads the conditions of manifests, calls Unsafe.
+                        "--enable-native-access=ALL-UNNAMED",
+                        "--sun-misc-unsafe-memory-access=allow",
                         "-cp",
                         jar.toString(),
                         MAIN_CLASS)

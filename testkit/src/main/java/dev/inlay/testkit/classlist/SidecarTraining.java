@@ -68,8 +68,11 @@ public final class SidecarTraining {
      */
     public static void main(String[] arguments) throws IOException {
         Path folder = Path.of(arguments[1]).toAbsolutePath();
-        ClassListRecorder recorder =
-                new ClassListRecorder(Path.of(arguments[0]).toAbsolutePath(), folder, "-Dio.lettuce.core.jfr=false");
+        ClassListRecorder recorder = new ClassListRecorder(
+                Path.of(arguments[0]).toAbsolutePath(),
+                folder,
+                "-Dio.lettuce.core.jfr=false",
+                "--sun-misc-unsafe-memory-access=allow");
         try (FakeControlPlane controlPlane = FakeControlPlane.start()) {
             SidecarTraining training = new SidecarTraining(folder, recorder, controlPlane);
             training.runAlone();

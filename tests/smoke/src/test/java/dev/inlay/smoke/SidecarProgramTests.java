@@ -87,6 +87,7 @@ class SidecarProgramTests {
                     .singleElement()
                     .asString()
                     .contains("shared objects file");
+            assertThat(program.output()).as("warnings of the JVM").doesNotContain("WARNING: ", "VM warning: ");
         }
     }
 

@@ -264,12 +264,6 @@ public final class InlayRuntimes {
             return this;
         }
 
-        /** @deprecated has no effect: {@link #hotReload} always applies HTTPEndpoints and Resiliency policies */
-        @Deprecated
-        public Builder reloadsPoliciesAndEndpoints() {
-            return this;
-        }
-
         /**
          * Replaces the paths in the options as the source of manifests.
          *

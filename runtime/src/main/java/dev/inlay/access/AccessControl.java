@@ -74,16 +74,4 @@ public interface AccessControl {
             return true;
         }
     }
-
-    /** @deprecated use {@link #isAllowed} */
-    @Deprecated
-    default boolean allows(@Nullable SpiffeId caller, String operation, String verb) {
-        return isAllowed(caller, operation, verb);
-    }
-
-    /** @deprecated use {@link #denialMessage} */
-    @Deprecated
-    static String denial(@Nullable SpiffeId caller, String operation, String verb) {
-        return denialMessage(caller, operation, verb);
-    }
 }

@@ -8,12 +8,11 @@ import java.lang.annotation.Target;
 
 /**
  * Marks a type or member that is public only because Inlay's own modules share it. It is not meant for applications or
- * components, and the Javadoc leaves it out. Code that was compiled against it keeps linking in later releases.
+ * components, and the Javadoc leaves it out. It can change or disappear in any release.
  *
  * <p>Nested types are covered by the annotation of the enclosing type.
  *
- * <p>No further type or member gets this annotation; Inlay's build refuses that. New plumbing is package-private or in a package
- * named {@code internal}, where it can change or disappear in any release.
+ * <p>New plumbing needs no annotation: it is package-private, or in a package named {@code internal}.
  */
 @Documented
 @Retention(RetentionPolicy.CLASS)

@@ -5,11 +5,8 @@ import dev.inlay.block.BlockClients;
 import dev.inlay.component.AppIdentity;
 import dev.inlay.component.ComponentLookup;
 import dev.inlay.health.Readiness;
-import dev.inlay.invoke.InvokeClient;
 import dev.inlay.metadata.MetadataClient;
 import dev.inlay.peer.GrpcProxy;
-import dev.inlay.secret.SecretClient;
-import dev.inlay.state.RawStateClient;
 import dev.inlay.telemetry.Telemetry;
 
 /**
@@ -33,23 +30,5 @@ public record ApiBackend(
     /** The client of a building block. */
     public <T> T client(Class<T> type) {
         return clients.client(type);
-    }
-
-    /** @deprecated use {@link #client} */
-    @Deprecated
-    public RawStateClient state() {
-        return client(RawStateClient.class);
-    }
-
-    /** @deprecated use {@link #client} */
-    @Deprecated
-    public SecretClient secrets() {
-        return client(SecretClient.class);
-    }
-
-    /** @deprecated use {@link #client} */
-    @Deprecated
-    public InvokeClient invoke() {
-        return client(InvokeClient.class);
     }
 }

@@ -1,6 +1,5 @@
 package dev.inlay.api;
 
-import dev.inlay.RuntimeOptions;
 import dev.inlay.annotation.InternalApi;
 import dev.inlay.component.ConfigurationManifest;
 import dev.inlay.component.Fault;
@@ -32,17 +31,6 @@ public record ApiConfiguration(
         TracingSettings tracing) {
 
     private static final Logger LOG = LoggerFactory.getLogger(ApiConfiguration.class);
-
-    /**
-     * Reads the Configurations from files. Blocks, so it must not be called on an event loop.
-     *
-     * @throws InvalidManifestException with all faults in these settings
-     * @deprecated use {@link #of(Manifests, UnaryOperator)}; the API must not depend on the package that assembles the runtime
-     */
-    @Deprecated
-    public static ApiConfiguration read(RuntimeOptions options, UnaryOperator<@Nullable String> environment) {
-        return of(Manifests.read(options.app(), options.resourcesPaths(), options.configPaths()), environment);
-    }
 
     /**
      * Reads the settings in a Configuration.

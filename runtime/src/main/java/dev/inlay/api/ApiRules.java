@@ -110,10 +110,4 @@ public record ApiRules(List<Rule> allowed, List<Rule> denied) {
         boolean listed = !restricted || allowed.stream().anyMatch(rule -> rule.matches(protocol, version, name));
         return listed && denied.stream().noneMatch(rule -> rule.matches(protocol, version, name));
     }
-
-    /** @deprecated use {@link #allows} */
-    @Deprecated
-    public boolean allow(Protocol protocol, String version, String name) {
-        return allows(protocol, version, name);
-    }
 }

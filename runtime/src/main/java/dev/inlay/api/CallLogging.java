@@ -41,10 +41,4 @@ public record CallLogging(boolean enabled, boolean obfuscateUrls, boolean omitHe
     public CallLogging withEnabled() {
         return new CallLogging(true, obfuscateUrls, omitHealthChecks);
     }
-
-    /** @deprecated use {@link #withEnabled} */
-    @Deprecated
-    public CallLogging switchedOn() {
-        return withEnabled();
-    }
 }

@@ -33,16 +33,4 @@ public interface Shutdown {
             start();
         }
     }
-
-    /** @deprecated use {@link #start} */
-    @Deprecated
-    default void begin() {
-        start();
-    }
-
-    /** @deprecated use {@link #startOrForce} */
-    @Deprecated
-    default void asAsked(@Nullable String force) {
-        startOrForce(force);
-    }
 }

@@ -27,12 +27,6 @@ public interface AppHealth {
         return AlwaysHealthy.INSTANCE;
     }
 
-    /** @deprecated use {@link #alwaysHealthy} */
-    @Deprecated
-    static AppHealth unwatched() {
-        return alwaysHealthy();
-    }
-
     enum AlwaysHealthy implements AppHealth {
         INSTANCE;
 

@@ -52,10 +52,4 @@ public final class CallbackPaths {
     static boolean isActor(InvokeRequest request) {
         return request.method().startsWith(ACTORS);
     }
-
-    static boolean isCallback(InvokeRequest request) {
-        return isActor(request)
-                || request.method().startsWith(JOB)
-                || request.method().startsWith(CONFIGURATION);
-    }
 }

@@ -8,7 +8,6 @@ import dev.inlay.error.InvokeError;
 import dev.inlay.message.InvokeRequest;
 import dev.inlay.message.InvokeResponse;
 import dev.inlay.message.MessageBody;
-import dev.inlay.message.MethodPath;
 import dev.inlay.time.TimeSource;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
@@ -121,27 +120,6 @@ public final class HttpAppChannel implements AppChannel {
         return response.body()
                 .toBytes(MAX_BUFFERED)
                 .map(bytes -> new InvokeResponse(response.status(), response.headers(), MessageBody.of(bytes)));
-    }
-
-    /**
-     * Rejects paths that Dapr would reject. Dapr parses the decoded path again, which fails if it still contains an
-     * invalid escape. The names of actors and jobs are data, which can contain any percent sign.
-     *
-     * @param target scheme, host and port of the application
-     * @throws InlayException if the decoded path contains an invalid escape
-     * @deprecated the channels pass such paths on
-     */
-    @Deprecated
-    public static void checkEscapes(InvokeRequest request, URI target) {
-        if (request.method().indexOf('%') < 0 || CallbackPaths.isCallback(request)) {
-            return;
-        }
-        String plain = request.path().decoded();
-        String wrong = MethodPath.invalidEscape(plain);
-        if (wrong != null) {
-            throw new InlayException(
-                    InvokeError.FAILED, "parse \"" + target + "/" + plain + "\": invalid URL escape \"" + wrong + "\"");
-        }
     }
 
     /**

@@ -16,7 +16,6 @@ import dev.inlay.scheduler.FailurePolicy;
 import dev.inlay.scheduler.Job;
 import dev.inlay.scheduler.JobData;
 import dev.inlay.scheduler.JobKey;
-import io.dapr.v1.CommonProtos;
 import java.io.IOException;
 import org.jspecify.annotations.Nullable;
 
@@ -47,9 +46,7 @@ public final class JobMessages {
         set(message, "repeats", job.repeats());
         set(message, "data", job.data().isPresent() ? data(job.data()) : null);
         FailurePolicy policy = job.failurePolicy();
-        if (policy != null) {
-            writePolicy(FailurePolicyMessages.policy(policy), message);
-        }
+        set(message, "failure_policy", policy == null ? null : FailurePolicyMessages.policy(policy));
         return message;
     }
 
@@ -86,22 +83,6 @@ public final class JobMessages {
                 message.hasFailurePolicy() ? FailurePolicyMessages.policy(message.getFailurePolicy()) : null);
     }
 
-    /** In a released message class, the field has the class of {@code dapr-sdk-autogen}. */
-    private static void writePolicy(JobFailurePolicy policy, Message.Builder message) {
-        FieldDescriptor field = message.getDescriptorForType().findFieldByName("failure_policy");
-        Message empty = message.newBuilderForField(field).getDefaultInstanceForType();
-        message.setField(
-                field,
-                empty instanceof JobFailurePolicy ? policy : SdkMessages.convert(policy, empty.getParserForType()));
-    }
-
-    private static @Nullable FailurePolicy readPolicy(Object message) {
-        return FailurePolicyMessages.policy(
-                message instanceof JobFailurePolicy own
-                        ? own
-                        : SdkMessages.convert(message, JobFailurePolicy.parser()));
-    }
-
     private static void set(Message.Builder message, String field, @Nullable Object value) {
         if (value != null) {
             message.setField(message.getDescriptorForType().findFieldByName(field), value);
@@ -114,7 +95,7 @@ public final class JobMessages {
             return readStored(key, stored);
         }
         Any data = field(message, "data", Any.class);
-        Message policy = field(message, "failure_policy", Message.class);
+        JobFailurePolicy policy = field(message, "failure_policy", JobFailurePolicy.class);
         return new Job(
                 key,
                 field(message, "schedule", String.class),
@@ -122,7 +103,7 @@ public final class JobMessages {
                 field(message, "ttl", String.class),
                 field(message, "repeats", Integer.class),
                 data == null ? JobData.NONE : data(data),
-                policy == null ? null : readPolicy(policy));
+                policy == null ? null : FailurePolicyMessages.policy(policy));
     }
 
     private static <T> @Nullable T field(Message message, String name, Class<T> type) {
@@ -177,21 +158,5 @@ public final class JobMessages {
         } catch (IOException e) {
             return data.value();
         }
-    }
-
-    /** @deprecated Inlay does not use the classes of {@code dapr-sdk-autogen}, whose version the application chooses */
-    @Deprecated
-    public static CommonProtos.JobFailurePolicy policy(FailurePolicy policy) {
-        return SdkMessages.convert(FailurePolicyMessages.policy(policy), CommonProtos.JobFailurePolicy.parser());
-    }
-
-    /**
-     * Null for a message without a policy.
-     *
-     * @deprecated Inlay does not use the classes of {@code dapr-sdk-autogen}, whose version the application chooses
-     */
-    @Deprecated
-    public static @Nullable FailurePolicy policy(CommonProtos.JobFailurePolicy message) {
-        return readPolicy(message);
     }
 }

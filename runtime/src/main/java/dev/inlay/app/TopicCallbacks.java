@@ -17,7 +17,6 @@ import dev.inlay.protocol.internal.api.DaprAppCallbackProtos.TopicEventBulkRespo
 import dev.inlay.protocol.internal.api.DaprAppCallbackProtos.TopicEventCERequest;
 import dev.inlay.protocol.internal.api.DaprAppCallbackProtos.TopicRoutes;
 import dev.inlay.protocol.internal.api.DaprAppCallbackProtos.TopicSubscription;
-import io.dapr.v1.DaprAppCallbackProtos;
 import io.grpc.Channel;
 import io.grpc.ClientInterceptors;
 import io.grpc.MethodDescriptor;
@@ -103,16 +102,6 @@ public final class TopicCallbacks implements TopicReceiver {
     private Channel withHeaders(MessageHeaders headers) {
         return ClientInterceptors.intercept(
                 application, MetadataUtils.newAttachHeadersInterceptor(AppMetadata.ofEvent(headers)));
-    }
-
-    /**
-     * The message for an event.
-     *
-     * @deprecated Inlay does not use the classes of {@code dapr-sdk-autogen}, whose version the application chooses
-     */
-    @Deprecated
-    public static DaprAppCallbackProtos.TopicEventRequest message(TopicEvent event) {
-        return SdkMessages.convert(TopicMessages.message(event), DaprAppCallbackProtos.TopicEventRequest.parser());
     }
 
     /**

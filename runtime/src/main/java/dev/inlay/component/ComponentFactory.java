@@ -1,6 +1,5 @@
 package dev.inlay.component;
 
-import dev.inlay.internal.compat.Renamed;
 import java.util.List;
 import java.util.Set;
 
@@ -23,13 +22,7 @@ public interface ComponentFactory {
 
     /** Whether manifests may contain fields that are not in {@link #fields()}. */
     default boolean acceptsUnknownFields() {
-        return Renamed.call(this, "acceptsUnknownFields", "takesOtherFields", this::takesOtherFields, () -> false);
-    }
-
-    /** @deprecated use {@link #acceptsUnknownFields}; an implementation may override either */
-    @Deprecated
-    default boolean takesOtherFields() {
-        return Renamed.call(this, "takesOtherFields", "acceptsUnknownFields", this::acceptsUnknownFields, () -> false);
+        return false;
     }
 
     /**

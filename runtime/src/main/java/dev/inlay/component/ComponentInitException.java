@@ -46,12 +46,6 @@ public final class ComponentInitException extends InlayException {
         return "process component " + name + " error: " + daprPrefix() + reason();
     }
 
-    /** @deprecated use {@link #daprMessage} */
-    @Deprecated
-    public String inDaprsWords() {
-        return daprMessage();
-    }
-
     /** The message that Dapr logs when the initialization fails. */
     public String reason() {
         return daprPrefix() + ErrorMessages.of(getCause() == null ? this : getCause());

@@ -37,10 +37,4 @@ public record Fault(
     public String toString() {
         return field.isEmpty() ? source + ": " + problem : source + ": " + field + ": " + problem;
     }
-
-    /** @deprecated use {@link #daprMessage} */
-    @Deprecated
-    public @Nullable String inDaprsWords() {
-        return daprMessage();
-    }
 }

@@ -91,10 +91,4 @@ public record MetadataField(
         return new MetadataField(
                 name, kind, required, defaultValue, allowed, sensitive, List.of(names), daprMissingMessage);
     }
-
-    /** @deprecated use {@link #daprMissingMessage} */
-    @Deprecated
-    public @Nullable String missingInDaprsWords() {
-        return daprMissingMessage();
-    }
 }

@@ -64,12 +64,6 @@ public sealed interface MetadataItem {
      * @param key the key in the secret; by default the secret's name
      */
     record SecretKeyRef(String name, String secretName, String key) implements MetadataItem {
-
-        /** @deprecated use {@link #secretName} */
-        @Deprecated
-        public String secret() {
-            return secretName;
-        }
     }
 
     /** A reference to an environment variable. */

@@ -13,7 +13,7 @@ import org.jspecify.annotations.Nullable;
  * <p>The pages in {@code docs/errors} are generated from these enums by {@code ErrorPagesTests}. The Javadoc of a row
  * explains the error: the first paragraph says what has happened, the others what the user can do.
  */
-public interface ErrorCode extends FormerErrorCodes {
+public interface ErrorCode {
 
     /** Returns all values that define this error. The other methods return them one by one. */
     Row row();
@@ -50,28 +50,6 @@ public interface ErrorCode extends FormerErrorCodes {
      */
     default String text(Object... arguments) {
         return String.format(row().template(), arguments);
-    }
-
-    /** @deprecated use {@link ErrorCatalogue#all} */
-    @Deprecated
-    static ErrorCode[] values() {
-        return ErrorCatalogue.all().toArray(ErrorCode[]::new);
-    }
-
-    /**
-     * The constant of {@link FormerErrorCodes} with this name.
-     *
-     * @throws IllegalArgumentException if there is none
-     * @deprecated use {@code valueOf} of the enum of a building block
-     */
-    @Deprecated
-    static ErrorCode valueOf(String name) {
-        try {
-            return (ErrorCode) FormerErrorCodes.class.getField(name).get(null);
-        } catch (ReflectiveOperationException e) {
-            throw new IllegalArgumentException(
-                    "ErrorCode has no constant " + name + " (expected: a name such as STATE_GET)", e);
-        }
     }
 
     /**

@@ -46,24 +46,12 @@ public final class Readiness {
             return waitingFor(() -> reason);
         }
 
-        /** @deprecated use {@link #waitingFor(String)} */
-        @Deprecated
-        public Part awaiting(String reason) {
-            return waitingFor(reason);
-        }
-
         /** The same for a text that changes; the supplier can be called on any thread. */
         public Part waitingFor(Supplier<String> reason) {
             synchronized (parts) {
                 parts.computeIfPresent(name, (part, state) -> new State(state.ready, reason));
             }
             return this;
-        }
-
-        /** @deprecated use {@link #waitingFor(Supplier)} */
-        @Deprecated
-        public Part awaiting(Supplier<String> reason) {
-            return waitingFor(reason);
         }
     }
 
@@ -89,24 +77,12 @@ public final class Readiness {
         return mapUnready((name, state) -> name);
     }
 
-    /** @deprecated use {@link #unreadyParts} */
-    @Deprecated
-    public List<String> unready() {
-        return unreadyParts();
-    }
-
     /** What the parts wait for, as far as they have set it. */
     public List<String> waitingFor() {
         return mapUnready((name, state) -> state.reason).stream()
                 .map(Supplier::get)
                 .filter(text -> !text.isEmpty())
                 .toList();
-    }
-
-    /** @deprecated use {@link #waitingFor} */
-    @Deprecated
-    public List<String> awaited() {
-        return waitingFor();
     }
 
     private <T> List<T> mapUnready(BiFunction<String, State, T> mapping) {
@@ -131,11 +107,5 @@ public final class Readiness {
 
     public void setOutboundReady(boolean ready) {
         outboundReady = ready;
-    }
-
-    /** @deprecated use {@link #setOutboundReady} */
-    @Deprecated
-    public void outboundReady(boolean ready) {
-        setOutboundReady(ready);
     }
 }

@@ -94,12 +94,6 @@ public final class IdentityTls {
         return NettySslContextServerCredentials.create(TlsContexts.forGrpc(builder));
     }
 
-    /** @deprecated use {@link #serverWithoutClientAuth} */
-    @Deprecated
-    public ServerCredentials openServer() {
-        return serverWithoutClientAuth();
-    }
-
     /** The TLS context for an HTTPS server (HTTP/1.1) that does not request client certificates, such as a webhook. */
     public SslContext httpsServer() {
         return TlsContexts.build(SslContextBuilder.forServer(new IdentityKeyManager(identity::current))

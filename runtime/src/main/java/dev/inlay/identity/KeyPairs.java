@@ -41,22 +41,4 @@ public final class KeyPairs {
         CompletableFuture<KeyPair> first = pregenerated.getAndSet(null);
         return first == null ? algorithm.generate() : first.join();
     }
-
-    /** @deprecated use {@link #of(KeyAlgorithm)} */
-    @Deprecated
-    public static KeyPairs of(KeyKind kind) {
-        return of(kind.algorithm());
-    }
-
-    /** @deprecated use {@link #pregenerated} */
-    @Deprecated
-    public static KeyPairs ahead(KeyKind kind, Executor executor) {
-        return pregenerated(kind.algorithm(), executor);
-    }
-
-    /** @deprecated use {@link #algorithm()} */
-    @Deprecated
-    public KeyKind kind() {
-        return KeyKind.valueOf(algorithm.name());
-    }
 }

@@ -73,12 +73,6 @@ public final class SentryClient {
         return new SpiffeId(trustDomain, namespace, "dapr-sentry");
     }
 
-    /** @deprecated use {@link #sentryId} */
-    @Deprecated
-    public static SpiffeId sentryOf(String trustDomain, String namespace) {
-        return sentryId(trustDomain, namespace);
-    }
-
     /** Requests a certificate. Fails with {@link IdentityUnavailableException} after the last attempt. */
     public Mono<IssuedIdentity> request(IdentityRequest request) {
         return Mono.using(

@@ -36,16 +36,4 @@ public final class GrpcNames {
         });
         return renamed.build();
     }
-
-    /** @deprecated use {@link #toHttp} */
-    @Deprecated
-    public static @Nullable String inHttp(String name) {
-        return toHttp(name);
-    }
-
-    /** @deprecated use {@link #toHttp} */
-    @Deprecated
-    public static MessageHeaders inHttp(MessageHeaders headers) {
-        return toHttp(headers);
-    }
 }

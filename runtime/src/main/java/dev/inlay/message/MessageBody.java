@@ -79,12 +79,6 @@ public final class MessageBody {
         return bytes;
     }
 
-    /** @deprecated use {@link #bufferedBytes} */
-    @Deprecated
-    public byte @Nullable [] bytesAtHand() {
-        return bufferedBytes();
-    }
-
     /** The bytes as a stream. The subscriber owns the buffers. */
     public Flux<ByteBuffer> stream() {
         if (stream != null) {

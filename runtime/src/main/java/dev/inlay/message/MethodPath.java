@@ -165,12 +165,6 @@ public record MethodPath(String decoded, String encoded) {
         return result.append(decode(encoded.substring(from))).toString();
     }
 
-    /** @deprecated use {@link #toPeerFormat} */
-    @Deprecated
-    public String onTheWire() {
-        return toPeerFormat();
-    }
-
     private static String decode(String path) {
         if (invalidEscape(path) != null) {
             throw new InvalidMethodException(

@@ -3,7 +3,6 @@ package dev.inlay.peer;
 import dev.inlay.component.AppIdentity;
 import dev.inlay.component.Component;
 import dev.inlay.component.ComponentCategory;
-import dev.inlay.internal.compat.Renamed;
 import java.time.Duration;
 import java.util.List;
 import reactor.core.publisher.Mono;
@@ -22,13 +21,7 @@ public interface NameResolver extends Component {
 
     /** Removes the registration, if there is one. */
     default Mono<Void> unregister() {
-        return Renamed.call(this, "unregister", "withdraw", this::withdraw, () -> Mono.<Void>empty());
-    }
-
-    /** @deprecated use {@link #unregister}; an implementation may override either */
-    @Deprecated
-    default Mono<Void> withdraw() {
-        return Renamed.call(this, "withdraw", "unregister", this::unregister, () -> Mono.<Void>empty());
+        return Mono.empty();
     }
 
     /**
@@ -44,26 +37,14 @@ public interface NameResolver extends Component {
      * ones. Zero disables caching.
      */
     default Duration cacheDuration() {
-        return Renamed.call(this, "cacheDuration", "keepsAnswers", this::keepsAnswers, () -> Duration.ZERO);
-    }
-
-    /** @deprecated use {@link #cacheDuration}; an implementation may override either */
-    @Deprecated
-    default Duration keepsAnswers() {
-        return Renamed.call(this, "keepsAnswers", "cacheDuration", this::cacheDuration, () -> Duration.ZERO);
+        return Duration.ZERO;
     }
 
     /**
      * Whether {@link #resolve} itself waits for instances to respond. If so, an empty result is not requested again.
      */
     default boolean isAwaitingResponses() {
-        return Renamed.call(this, "isAwaitingResponses", "waitsForAnswers", this::waitsForAnswers, () -> false);
-    }
-
-    /** @deprecated use {@link #isAwaitingResponses}; an implementation may override either */
-    @Deprecated
-    default boolean waitsForAnswers() {
-        return Renamed.call(this, "waitsForAnswers", "isAwaitingResponses", this::isAwaitingResponses, () -> false);
+        return false;
     }
 
     /** Called when an instance could not be reached at this address, so that a resolver with a cache can remove it. */
@@ -71,19 +52,7 @@ public interface NameResolver extends Component {
 
     /** The app ids that are registered now, for error messages; empty if unknown. */
     default Mono<List<String>> registeredAppIds() {
-        return Renamed.call(
-                this, "registeredAppIds", "announcedAppIds", this::announcedAppIds, () -> Mono.just(List.<String>of()));
-    }
-
-    /** @deprecated use {@link #registeredAppIds}; an implementation may override either */
-    @Deprecated
-    default Mono<List<String>> announcedAppIds() {
-        return Renamed.call(
-                this,
-                "announcedAppIds",
-                "registeredAppIds",
-                this::registeredAppIds,
-                () -> Mono.just(List.<String>of()));
+        return Mono.just(List.of());
     }
 
     /**

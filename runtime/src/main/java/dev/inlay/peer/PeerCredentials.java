@@ -21,20 +21,8 @@ public interface PeerCredentials {
     /** The credentials for a connection to the given application. */
     ChannelCredentials forClient(AppIdentity callee);
 
-    /** @deprecated use {@link #forClient} */
-    @Deprecated
-    default ChannelCredentials toward(AppIdentity callee) {
-        return forClient(callee);
-    }
-
     /** The credentials of the internal port. */
     ServerCredentials forServer();
-
-    /** @deprecated use {@link #forServer} */
-    @Deprecated
-    default ServerCredentials ofServer() {
-        return forServer();
-    }
 
     /**
      * The credentials for a connection to a service of the control plane.

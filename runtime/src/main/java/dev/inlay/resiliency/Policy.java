@@ -40,12 +40,6 @@ public interface Policy {
     /** Whether the call can be retried, so that its input must stay available. */
     boolean hasRetries();
 
-    /** @deprecated use {@link #hasRetries} */
-    @Deprecated
-    default boolean retries() {
-        return hasRetries();
-    }
-
     /** A policy that makes the call unchanged. */
     static Policy none() {
         return NoPolicy.INSTANCE;

@@ -17,12 +17,6 @@ public final class ReplaceablePolicies implements ResiliencyPolicies {
         current = next;
     }
 
-    /** @deprecated use {@link #replaceWith} */
-    @Deprecated
-    public void replaceBy(ResiliencyPolicies next) {
-        replaceWith(next);
-    }
-
     @Override
     public Policy forApp(String appId, String method) {
         return current.forApp(appId, method);

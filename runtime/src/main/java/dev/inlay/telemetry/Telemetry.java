@@ -2,7 +2,6 @@ package dev.inlay.telemetry;
 
 import dev.inlay.annotation.InternalApi;
 import dev.inlay.error.ErrorCode;
-import dev.inlay.internal.compat.Renamed;
 import dev.inlay.message.GrpcOutcome;
 import dev.inlay.message.InvokeRequest;
 import dev.inlay.message.InvokeResponse;
@@ -44,42 +43,13 @@ public interface Telemetry {
     /** Observes a call to another application. The call gets the request with the trace context. */
     default Mono<InvokeResponse> observeClientCall(
             InvokeRequest request, Function<InvokeRequest, Mono<InvokeResponse>> call) {
-        return Renamed.call(
-                this, "observeClientCall", "sending", () -> sending(request, call), () -> call.apply(request));
-    }
-
-    /** @deprecated use {@link #observeClientCall}; an implementation may override either */
-    @Deprecated
-    default Mono<InvokeResponse> sending(InvokeRequest request, Function<InvokeRequest, Mono<InvokeResponse>> call) {
-        return Renamed.call(
-                this,
-                "sending",
-                "observeClientCall",
-                () -> observeClientCall(request, call),
-                () -> call.apply(request));
+        return call.apply(request);
     }
 
     /** Observes a call from another application and continues the trace in its headers. */
     default Mono<InvokeResponse> observeServerCall(
             InvokeRequest request, String callerAppId, Function<InvokeRequest, Mono<InvokeResponse>> call) {
-        return Renamed.call(
-                this,
-                "observeServerCall",
-                "receiving",
-                () -> receiving(request, callerAppId, call),
-                () -> call.apply(request));
-    }
-
-    /** @deprecated use {@link #observeServerCall}; an implementation may override either */
-    @Deprecated
-    default Mono<InvokeResponse> receiving(
-            InvokeRequest request, String callerAppId, Function<InvokeRequest, Mono<InvokeResponse>> call) {
-        return Renamed.call(
-                this,
-                "receiving",
-                "observeServerCall",
-                () -> observeServerCall(request, callerAppId, call),
-                () -> call.apply(request));
+        return call.apply(request);
     }
 
     /** Observes a call of an actor, wherever it is. The call gets the request with the trace context. */
@@ -122,14 +92,7 @@ public interface Telemetry {
      */
     default Mono<InvokeResponse> observeHttpApi(
             InvokeRequest request, Function<InvokeRequest, Mono<InvokeResponse>> call) {
-        return Renamed.call(this, "observeHttpApi", "api", () -> api(request, call), () -> call.apply(request));
-    }
-
-    /** @deprecated use {@link #observeHttpApi}; an implementation may override either */
-    @Deprecated
-    default Mono<InvokeResponse> api(InvokeRequest request, Function<InvokeRequest, Mono<InvokeResponse>> call) {
-        return Renamed.call(
-                this, "api", "observeHttpApi", () -> observeHttpApi(request, call), () -> call.apply(request));
+        return call.apply(request);
     }
 
     /**
@@ -140,32 +103,11 @@ public interface Telemetry {
      */
     default Mono<GrpcOutcome> observeGrpcApi(
             String method, MessageHeaders metadata, Function<MessageHeaders, Mono<GrpcOutcome>> call) {
-        return Renamed.call(
-                this, "observeGrpcApi", "grpcApi", () -> grpcApi(method, metadata, call), () -> call.apply(metadata));
-    }
-
-    /** @deprecated use {@link #observeGrpcApi}; an implementation may override either */
-    @Deprecated
-    default Mono<GrpcOutcome> grpcApi(
-            String method, MessageHeaders metadata, Function<MessageHeaders, Mono<GrpcOutcome>> call) {
-        return Renamed.call(
-                this,
-                "grpcApi",
-                "observeGrpcApi",
-                () -> observeGrpcApi(method, metadata, call),
-                () -> call.apply(metadata));
+        return call.apply(metadata);
     }
 
     /** An error was returned to a caller of the API. */
-    default void errorReturned(ErrorCode code) {
-        Renamed.run(this, "errorReturned", "refused", () -> refused(code));
-    }
-
-    /** @deprecated use {@link #errorReturned}; an implementation may override either */
-    @Deprecated
-    default void refused(ErrorCode code) {
-        Renamed.run(this, "refused", "errorReturned", () -> errorReturned(code));
-    }
+    default void errorReturned(ErrorCode code) {}
 
     /** The listener for calls to the runtime's gRPC servers. */
     default GrpcCallListener serverCallListener() {

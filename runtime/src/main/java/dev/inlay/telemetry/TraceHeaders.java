@@ -36,12 +36,6 @@ public final class TraceHeaders {
                 : headers.toBuilder().set(TRACE_PARENT, NO_TRACE).build();
     }
 
-    /** @deprecated use {@link #withTraceParent} */
-    @Deprecated
-    public static MessageHeaders named(MessageHeaders headers) {
-        return withTraceParent(headers);
-    }
-
     /** Replaces all values of a header. */
     public void set(String name, String value) {
         if (readOnly) {

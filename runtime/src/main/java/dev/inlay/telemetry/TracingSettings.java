@@ -63,12 +63,6 @@ public record TracingSettings(
         return samplingRate > 0 || stdout || zipkin != null || otlp != null;
     }
 
-    /** @deprecated use {@link #isEnabled} */
-    @Deprecated
-    public boolean isOn() {
-        return isEnabled();
-    }
-
     /**
      * Reads the settings.
      *

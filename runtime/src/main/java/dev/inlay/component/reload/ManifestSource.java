@@ -2,7 +2,6 @@ package dev.inlay.component.reload;
 
 import dev.inlay.annotation.InternalApi;
 import dev.inlay.component.Manifests;
-import dev.inlay.internal.compat.Renamed;
 import org.jspecify.annotations.Nullable;
 import reactor.core.publisher.Flux;
 import reactor.core.publisher.Mono;
@@ -31,15 +30,7 @@ public interface ManifestSource {
      * resource is treated like a component whose initialization failed. Otherwise the start fails with all faults.
      */
     default boolean hasIndependentResources() {
-        return Renamed.call(
-                this, "hasIndependentResources", "isOfIndependentObjects", this::isOfIndependentObjects, () -> false);
-    }
-
-    /** @deprecated use {@link #hasIndependentResources}; an implementation may override either */
-    @Deprecated
-    default boolean isOfIndependentObjects() {
-        return Renamed.call(
-                this, "isOfIndependentObjects", "hasIndependentResources", this::hasIndependentResources, () -> false);
+        return false;
     }
 
     /**

@@ -2,34 +2,44 @@ package dev.inlay.job.local;
 
 import dev.inlay.annotation.InternalApi;
 import dev.inlay.component.AppIdentity;
-import dev.inlay.scheduler.FailedTriggers;
+import dev.inlay.component.ComponentLookup;
+import dev.inlay.error.ErrorMessages;
+import dev.inlay.job.internal.embedded.EmbeddedTriggers;
+import dev.inlay.job.internal.embedded.StoreJobScheduler;
+import dev.inlay.job.internal.store.JobExport;
+import dev.inlay.job.internal.store.JobStore;
 import dev.inlay.scheduler.Job;
-import dev.inlay.scheduler.JobHandler;
+import dev.inlay.scheduler.JobHandlers;
 import dev.inlay.scheduler.JobKey;
-import dev.inlay.scheduler.JobScheduler;
 import dev.inlay.scheduler.JobTarget;
 import dev.inlay.state.ActorStore;
 import dev.inlay.time.TimeSource;
+import dev.inlay.time.internal.Handoff;
+import java.time.Duration;
 import java.time.Instant;
 import java.time.ZoneId;
-import java.util.Set;
-import java.util.function.Consumer;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
-import reactor.core.publisher.Flux;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 import reactor.core.publisher.Mono;
+import reactor.util.retry.Retry;
 
-/**
- * The {@link JobScheduler} of an application with one instance, which keeps its jobs in a state store. It only delegates, because a
- * released class cannot extend an internal one. The runtime calls the delegate itself. Thread-safe.
- */
+/** The scheduler of an application with one instance, which keeps its jobs in a state store. Thread-safe. */
 @InternalApi
-public final class LocalJobScheduler implements JobScheduler {
+public final class LocalJobScheduler extends StoreJobScheduler {
 
-    private final JobScheduler delegate;
+    private static final Logger LOG = LoggerFactory.getLogger(LocalJobScheduler.class);
 
-    private LocalJobScheduler(JobScheduler delegate) {
-        this.delegate = delegate;
-    }
+    private final LocalJobStore store;
+    private final ZoneId zone;
+    private final LocalLimits limits;
+    private final JobStorage storage;
+    private final StateDocuments failed;
+    private final StateDocuments documents;
+
+    /** Repeated by the next caller if it fails. */
+    private final Mono<JobStore> opened;
 
     /**
      * Creates a scheduler without reading its jobs.
@@ -38,76 +48,119 @@ public final class LocalJobScheduler implements JobScheduler {
      */
     public static LocalJobScheduler of(ActorStore store, AppIdentity app, TimeSource time) {
         LocalLimits limits = LocalLimits.ofHeap(Runtime.getRuntime().maxMemory());
-        return new LocalJobScheduler(LocalStoreScheduler.of(store, app, time, ZoneId.systemDefault(), limits));
+        return of(store, app, time, ZoneId.systemDefault(), limits);
+    }
+
+    /** @param zone the time zone of cron expressions that do not name one */
+    static LocalJobScheduler of(ActorStore store, AppIdentity app, TimeSource time, ZoneId zone, LocalLimits limits) {
+        StateDocuments failed = new StateDocuments(store, app.appId() + "||dapr.internal.jobs-failed");
+        StateDocuments documents = new StateDocuments(store, app.appId() + "||dapr.internal.jobs-documents");
+        return new LocalJobScheduler(new StateJobStorage(store, app), failed, documents, app, time, zone, limits);
+    }
+
+    /** A scheduler that keeps its failed triggers and documents in memory only. */
+    LocalJobScheduler(JobStorage storage, TimeSource time, ZoneId zone) {
+        this(
+                storage,
+                new StateDocuments(new ActorStore(ComponentLookup.none(), null), ""),
+                new StateDocuments(new ActorStore(ComponentLookup.none(), null), ""),
+                new AppIdentity("local", ""),
+                time,
+                zone,
+                LocalLimits.ofHeap(Runtime.getRuntime().maxMemory()));
+    }
+
+    private LocalJobScheduler(
+            JobStorage storage,
+            StateDocuments failed,
+            StateDocuments documents,
+            AppIdentity app,
+            TimeSource time,
+            ZoneId zone,
+            LocalLimits limits) {
+        // The runtime has waited for jobs and turns before it closes the scheduler.
+        super(app, Duration.ZERO, time);
+        this.store = new LocalJobStore(
+                storage,
+                failed,
+                () -> new LocalDocuments(documents, limits.inProgress(), time),
+                app,
+                limits,
+                time,
+                this::jobsChanged);
+        this.storage = storage;
+        this.failed = failed;
+        this.documents = documents;
+        this.zone = zone;
+        this.limits = limits;
+        this.opened = Mono.defer(store::open).<JobStore>thenReturn(store).cacheInvalidateIf(done -> false);
     }
 
     @Override
-    public Mono<Void> schedule(Job job, boolean overwrite) {
-        return delegate.schedule(job, overwrite);
+    protected <T> Mono<T> withStore(Function<JobStore, Mono<T>> call) {
+        return handOff(opened)
+                .onErrorMap(error -> StateDocuments.failure("read", error))
+                // A change goes on if its caller does not wait, or the loop would never learn of it.
+                .flatMap(jobs -> handOff(call.apply(jobs).cache()));
+    }
+
+    /** One read or write of the storage serves several callers, and may end on the thread of the first. */
+    private <T> Mono<T> handOff(Mono<T> result) {
+        return Handoff.fromCaller(result, time.detachedScheduler());
     }
 
     @Override
-    public Mono<Job> get(JobKey key) {
-        return delegate.get(key);
+    protected Mono<JobStore> awaitJobs() {
+        return opened.retryWhen(Retry.backoff(Long.MAX_VALUE, Duration.ofSeconds(1))
+                        .maxBackoff(Duration.ofMinutes(1))
+                        .scheduler(time.scheduler())
+                        .doBeforeRetry(retry -> loadingFailed(retry.totalRetries(), retry.failure())))
+                .filterWhen(jobs -> jobs.scan("", 1).map(found -> !found.isEmpty()));
+    }
+
+    private static void loadingFailed(long retries, Throwable error) {
+        if (retries == 0) {
+            LOG.warn("Jobs and reminders cannot be loaded yet, trying again: {}", ErrorMessages.of(error));
+        } else {
+            LOG.debug("Jobs and reminders cannot be loaded yet: {}", ErrorMessages.of(error));
+        }
+    }
+
+    @Override
+    protected EmbeddedTriggers createTriggers(JobStore jobs, JobHandlers accepted) {
+        return new EmbeddedTriggers(jobs, accepted, zone, limits.inProgress(), time);
+    }
+
+    @Override
+    protected String key(JobKey key) {
+        return LocalJobKeys.key(key);
+    }
+
+    @Override
+    protected String prefix(JobTarget target) {
+        return LocalJobKeys.prefix(target);
     }
 
     @Override
     public @Nullable Instant nextTime(Job job) {
-        return delegate.nextTime(job);
-    }
-
-    @Override
-    public Mono<Void> delete(JobKey key) {
-        return delegate.delete(key);
-    }
-
-    @Override
-    public Flux<Job> list(JobTarget target) {
-        return delegate.list(target);
-    }
-
-    @Override
-    public Mono<Void> deleteAll(JobTarget target, String namePrefix) {
-        return delegate.deleteAll(target, namePrefix);
-    }
-
-    @Override
-    public void startJobs(JobHandler handler) {
-        delegate.startJobs(handler);
-    }
-
-    @Override
-    public Mono<Void> stopJobs() {
-        return delegate.stopJobs();
-    }
-
-    @Override
-    public void deliverReminders(Set<String> actorTypes, JobHandler handler) {
-        delegate.deliverReminders(actorTypes, handler);
-    }
-
-    @Override
-    public void onFailedTrigger(Consumer<JobKey> listener) {
-        delegate.onFailedTrigger(listener);
-    }
-
-    @Override
-    public FailedTriggers failedTriggers() {
-        return delegate.failedTriggers();
-    }
-
-    @Override
-    public Mono<Void> reload() {
-        return delegate.reload();
-    }
-
-    @Override
-    public Mono<Void> close() {
-        return delegate.close();
+        StoredJob stored = store.stored(key(job.key()));
+        return stored == null ? null : stored.due();
     }
 
     @Override
     public <T> @Nullable T extension(Class<T> type) {
-        return delegate.extension(type);
+        return type == JobExport.class
+                ? type.cast(new LocalJobExport(storage, failed, documents))
+                : super.extension(type);
+    }
+
+    @Override
+    public Mono<Void> reload() {
+        return call(jobs -> store.open().then(Mono.defer(this::reloadPauses)).doOnTerminate(this::jobsChanged));
+    }
+
+    @Override
+    public Mono<Void> close() {
+        return super.close().doOnTerminate(store::close);
     }
 }

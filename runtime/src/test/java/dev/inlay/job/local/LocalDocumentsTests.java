@@ -36,7 +36,7 @@ class LocalDocumentsTests {
     private final VirtualTimeScheduler clock = VirtualTimeScheduler.create();
 
     /** Its history has 10,000 characters. */
-    private final LocalStoreScheduler scheduler = LocalStoreScheduler.of(
+    private final LocalJobScheduler scheduler = LocalJobScheduler.of(
             new ActorStore(ComponentLookup.none(), null),
             new AppIdentity("shop", ""),
             TimeSource.of(clock),

@@ -46,13 +46,13 @@ class LocalJobSchedulerSimulationTests {
 
     private int process;
     private boolean isHealthy;
-    private LocalStoreScheduler scheduler = started();
+    private LocalJobScheduler scheduler = started();
 
     private record Trigger(long second, int process) {}
 
-    private LocalStoreScheduler started() {
+    private LocalJobScheduler started() {
         process++;
-        LocalStoreScheduler next = new LocalStoreScheduler(new SlowDisk(process), time, ZoneOffset.UTC);
+        LocalJobScheduler next = new LocalJobScheduler(new SlowDisk(process), time, ZoneOffset.UTC);
         next.startJobs(job -> handle(job, process));
         return next;
     }

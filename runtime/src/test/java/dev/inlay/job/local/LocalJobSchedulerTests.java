@@ -36,7 +36,7 @@ class LocalJobSchedulerTests {
     private final VirtualTimeScheduler clock = VirtualTimeScheduler.create();
     private final TimeSource time = TimeSource.of(clock);
     private final MemoryStorage storage = new MemoryStorage();
-    private LocalStoreScheduler scheduler = new LocalStoreScheduler(storage, time, ZoneOffset.UTC);
+    private LocalJobScheduler scheduler = new LocalJobScheduler(storage, time, ZoneOffset.UTC);
 
     /** The triggers with the second in which they came. */
     private final List<String> triggers = new ArrayList<>();
@@ -75,7 +75,7 @@ class LocalJobSchedulerTests {
         schedule("far", null, "9999-12-31T23:59:59Z");
         schedule("soon", null, "10s");
         scheduler.close().block();
-        scheduler = new LocalStoreScheduler(storage, time, ZoneOffset.UTC);
+        scheduler = new LocalJobScheduler(storage, time, ZoneOffset.UTC);
         scheduler.startJobs(handler);
 
         advance(100);
@@ -122,7 +122,7 @@ class LocalJobSchedulerTests {
 
         scheduler.close().block();
         advance(100);
-        scheduler = new LocalStoreScheduler(storage, time, ZoneOffset.UTC);
+        scheduler = new LocalJobScheduler(storage, time, ZoneOffset.UTC);
         scheduler.startJobs(handler);
         advance(100);
 
@@ -351,7 +351,7 @@ class LocalJobSchedulerTests {
         schedule("job", null, "10s");
         scheduler.close().block();
         storage.failure = new IllegalStateException("starting");
-        scheduler = new LocalStoreScheduler(storage, time, ZoneOffset.UTC);
+        scheduler = new LocalJobScheduler(storage, time, ZoneOffset.UTC);
         scheduler.startJobs(handler);
         advance(20);
         assertThat(triggers).isEmpty();

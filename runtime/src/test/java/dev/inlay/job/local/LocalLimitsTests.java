@@ -35,7 +35,7 @@ class LocalLimitsTests {
             new LocalLimits(2050 * KIB, 250 * KIB, 500 * KIB, new Retention(3, 250 * KIB));
 
     private final VirtualTimeScheduler clock = VirtualTimeScheduler.create();
-    private final LocalStoreScheduler scheduler = LocalStoreScheduler.of(
+    private final LocalJobScheduler scheduler = LocalJobScheduler.of(
             new ActorStore(ComponentLookup.none(), null),
             new AppIdentity("shop", ""),
             TimeSource.of(clock),

@@ -2,7 +2,6 @@ package dev.inlay.testkit.identity;
 
 import dev.inlay.annotation.InternalApi;
 import dev.inlay.identity.KeyAlgorithm;
-import dev.inlay.identity.KeyKind;
 import dev.inlay.identity.Pem;
 import dev.inlay.identity.SpiffeId;
 import dev.inlay.identity.Svid;
@@ -74,12 +73,6 @@ public final class TestAuthority {
         return new TestAuthority(trustDomain, kind, from);
     }
 
-    /** @deprecated use {@link #create(String, KeyAlgorithm, Instant)} */
-    @Deprecated
-    public static TestAuthority create(String trustDomain, KeyKind kind, Instant from) {
-        return create(trustDomain, kind.algorithm(), from);
-    }
-
     /** The root certificate. */
     public X509Certificate root() {
         return root;
@@ -117,12 +110,6 @@ public final class TestAuthority {
                 rootKeys.getPrivate());
     }
 
-    /** @deprecated use {@link #crossSign} */
-    @Deprecated
-    public X509Certificate vouchFor(TestAuthority other) {
-        return crossSign(other);
-    }
-
     /** Issues a certificate with Ed25519 keys that is valid for a day. */
     public Svid issue(SpiffeId id) {
         return issue(id, KeyAlgorithm.ED25519, A_DAY);
@@ -132,12 +119,6 @@ public final class TestAuthority {
     public Svid issue(SpiffeId id, KeyAlgorithm keys, Duration validity, String... hosts) {
         KeyPair pair = keys.generate();
         return new Svid(id, pair.getPrivate(), List.of(sign(id, pair.getPublic(), from.plus(validity), hosts), issuer));
-    }
-
-    /** @deprecated use {@link #issue(SpiffeId, KeyAlgorithm, Duration, String...)} */
-    @Deprecated
-    public Svid issue(SpiffeId id, KeyKind keys, Duration validity, String... hosts) {
-        return issue(id, keys.algorithm(), validity, hosts);
     }
 
     /** Issues a certificate for an existing key, valid from the start of the authority's own validity. */

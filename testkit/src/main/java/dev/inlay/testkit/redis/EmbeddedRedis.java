@@ -100,10 +100,4 @@ public class EmbeddedRedis implements AutoCloseable {
             throw new UncheckedIOException(e);
         }
     }
-
-    /** @deprecated use {@link FreePorts#find()} */
-    @Deprecated
-    public static int freePort() {
-        return FreePorts.find();
-    }
 }

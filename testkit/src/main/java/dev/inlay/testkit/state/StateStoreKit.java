@@ -1,7 +1,6 @@
 package dev.inlay.testkit.state;
 
 import dev.inlay.component.Component;
-import dev.inlay.internal.compat.Renamed;
 import dev.inlay.state.StateStore;
 import dev.inlay.testkit.component.Calls;
 import dev.inlay.testkit.component.ComponentRules;
@@ -72,15 +71,7 @@ public abstract class StateStoreKit
      * others reject it.
      */
     protected boolean rejectsEtagOfAbsentKey() {
-        return Renamed.call(
-                this, "rejectsEtagOfAbsentKey", "refusesEtagOfAbsentKey", this::refusesEtagOfAbsentKey, () -> true);
-    }
-
-    /** @deprecated use {@link #rejectsEtagOfAbsentKey}; an implementation may override either */
-    @Deprecated
-    protected boolean refusesEtagOfAbsentKey() {
-        return Renamed.call(
-                this, "refusesEtagOfAbsentKey", "rejectsEtagOfAbsentKey", this::rejectsEtagOfAbsentKey, () -> true);
+        return true;
     }
 
     /**

@@ -21,13 +21,6 @@ public record JdbcDatabases(List<JdbcDatabase> all) implements AutoCloseable {
         all = List.copyOf(all);
     }
 
-    /** @deprecated use {@link #of(DataSource, boolean, Collection, Collection)} */
-    @Deprecated
-    public static JdbcDatabases of(
-            @Nullable DataSource primary, boolean isGlobal, Collection<PlatformTransactionManager> managers) {
-        return of(primary, isGlobal, managers, managers);
-    }
-
     /**
      * @param primary the only or the primary one; null if there are several and none is primary
      * @param isGlobal whether every transaction includes the primary one, as with JTA

@@ -14,7 +14,6 @@ import dev.inlay.time.internal.Handoff;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
-import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
@@ -54,7 +53,7 @@ public final class ApplicationScheduler implements JobScheduler {
     private volatile @Nullable Runnable useListener;
 
     public ApplicationScheduler(JobScheduler delegate, JobMover mover, TimeSource time) {
-        this.delegate = Objects.requireNonNullElse(delegate.extension(JobScheduler.class), delegate);
+        this.delegate = delegate;
         this.mover = mover;
         this.time = time;
     }

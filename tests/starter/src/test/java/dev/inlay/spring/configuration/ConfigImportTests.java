@@ -9,6 +9,7 @@ import dev.inlay.spring.autoconfigure.InlayAutoConfiguration;
 import dev.inlay.spring.autoconfigure.InlayRedisAutoConfiguration;
 import dev.inlay.testkit.component.Calls;
 import dev.inlay.testkit.controlplane.FakeControlPlane;
+import dev.inlay.testkit.process.FreePorts;
 import dev.inlay.testkit.redis.EmbeddedRedis;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -217,7 +218,7 @@ class ConfigImportTests {
     @Test
     @Tag("slow")
     void anOptionalImportGetsItsPropertiesWhenTheServerHasStarted() throws IOException {
-        int port = EmbeddedRedis.freePort();
+        int port = FreePorts.find();
         try (ConfigurableApplicationContext context = start(
                         Shop.class,
                         "spring.config.import=optional:inlay:configuration:config",

@@ -15,12 +15,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.Set;
 import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.UUID;
 import java.util.concurrent.atomic.AtomicReference;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Compares two values by their contents, so that their classes need no {@code equals}. A difference has paths and types, and never data. */
@@ -33,47 +31,18 @@ public final class ValueComparison {
 
     private static final String CHANGED = " arrives with another value";
 
-    /** Null if each difference counts. */
-    private final @Nullable JsonCodec writer;
+    private final JsonCodec writer;
 
     private final IdentityHashMap<Object, Object> visited = new IdentityHashMap<>(4);
     private int depth;
 
-    private ValueComparison(@Nullable JsonCodec writer) {
+    private ValueComparison(JsonCodec writer) {
         this.writer = writer;
     }
 
     /** What a round trip has lost against the will of the application, as {@code .lines[].price arrives as null}; null if nothing. */
     public static @Nullable String loss(@Nullable Object sent, @Nullable Object arrived, JsonCodec writer) {
         return new ValueComparison(writer).compare(sent, arrived);
-    }
-
-    /** Whether code could tell two readings of one document apart, if only by the order of a set. */
-    public static boolean differ(@Nullable Object one, @Nullable Object other) {
-        return new ValueComparison(null).compare(one, other) != null;
-    }
-
-    /** Whether a copy of the value serves as well as the value. False if that is not certain. */
-    public static boolean isImmutable(@Nullable Object value) {
-        return value == null || isImmutable(value.getClass(), 0);
-    }
-
-    /** @param depth ends the search in a record that contains its own type */
-    private static boolean isImmutable(Class<?> type, int depth) {
-        if (type.isArray()) {
-            return false;
-        } else if (type.isRecord()) {
-            return depth < 4
-                    && Stream.of(type.getRecordComponents()).allMatch(part -> isImmutable(part.getType(), depth + 1));
-        }
-        return type.isPrimitive()
-                || Enum.class.isAssignableFrom(type)
-                || type == String.class
-                || type == Boolean.class
-                || type == UUID.class
-                || (Number.class.isAssignableFrom(type) && type.getPackageName().equals("java.lang"))
-                || type.getPackageName().equals("java.math")
-                || type.getPackageName().equals("java.time");
     }
 
     static boolean isOfJdk(Class<?> type) {
@@ -92,7 +61,7 @@ public final class ValueComparison {
                     ? null
                     : " is null, and arrives as " + arrived.getClass().getSimpleName();
         } else if (depth == MAX_DEPTH) {
-            return writer == null ? CHANGED : null;
+            return null;
         } else if (visited.put(sent, arrived) == arrived) {
             return null;
         }
@@ -112,9 +81,9 @@ public final class ValueComparison {
     }
 
     /** Jackson reads null as an empty optional, or as the node of a tree. */
-    private boolean standsForNull(Object value) {
+    private static boolean standsForNull(Object value) {
         String name = value.getClass().getName();
-        return writer != null && (name.startsWith("java.util.Optional") || name.endsWith(".NullNode"));
+        return name.startsWith("java.util.Optional") || name.endsWith(".NullNode");
     }
 
     private static boolean hasStableHash(@Nullable Object value) {
@@ -123,13 +92,9 @@ public final class ValueComparison {
 
     private @Nullable String contents(Object sent, Object arrived) {
         if (sent instanceof Map<?, ?> one && arrived instanceof Map<?, ?> other) {
-            return mayBeReordered(sent, arrived, one.keySet())
-                    ? CHANGED
-                    : elements(one.entrySet(), other.entrySet(), sent instanceof SortedMap);
+            return elements(one.entrySet(), other.entrySet(), sent instanceof SortedMap);
         } else if (sent instanceof Collection<?> one && arrived instanceof Collection<?> other) {
-            return sent instanceof Set && mayBeReordered(sent, arrived, one)
-                    ? CHANGED
-                    : elements(one, other, sent instanceof List || sent instanceof SortedSet);
+            return elements(one, other, sent instanceof List || sent instanceof SortedSet);
         } else if (sent instanceof Object[] one && arrived instanceof Object[] other) {
             return elements(Arrays.asList(one), Arrays.asList(other), true);
         } else if (sent instanceof Map.Entry<?, ?> one && arrived instanceof Map.Entry<?, ?> other) {
@@ -158,14 +123,6 @@ public final class ValueComparison {
         return difference == null || isIntended(sent, arrived) ? null : difference;
     }
 
-    /** The hash codes of enums, and so of records with them, differ between processes. */
-    private boolean mayBeReordered(Object one, Object other, Collection<?> keys) {
-        return writer == null
-                && one.getClass() != other.getClass()
-                && keys.size() > 1
-                && !keys.stream().allMatch(ValueComparison::hasStableHash);
-    }
-
     /** For the types of the JDK whose implementations stand for each other. */
     @SuppressWarnings("JavaUtilDate") // The application has chosen the type.
     private static boolean isEquivalent(Object sent, Object arrived) {
@@ -184,8 +141,7 @@ public final class ValueComparison {
     }
 
     private boolean isIntended(Object sent, Object arrived) {
-        return writer != null
-                && (CodecVariants.customizes(writer, sent.getClass()) || isOtherImplementation(sent, arrived));
+        return CodecVariants.customizes(writer, sent.getClass()) || isOtherImplementation(sent, arrived);
     }
 
     /** The application has told the mapper which class to create for an abstract type. */
@@ -208,7 +164,7 @@ public final class ValueComparison {
             String difference = compare(element, others.next());
             if (difference == null) {
                 continue;
-            } else if (isOrdered || writer == null || !contains(arrived, element)) {
+            } else if (isOrdered || !contains(arrived, element)) {
                 return "[]" + difference;
             } else if (++searched == MAX_SEARCHED) {
                 break;
@@ -223,9 +179,9 @@ public final class ValueComparison {
 
     private @Nullable String fields(Object sent, Object arrived) {
         for (ValueField each : ValueField.allOf(arrived.getClass())) {
-            String difference = writer == null || each.isExpected() ? field(each, sent, arrived) : null;
+            String difference = each.isExpected() ? field(each, sent, arrived) : null;
             // A class knows best whether a field without a getter is part of its value.
-            if (difference != null && (writer == null || each.getter() != null || !sent.equals(arrived))) {
+            if (difference != null && (each.getter() != null || !sent.equals(arrived))) {
                 return "." + each.field().getName() + difference;
             }
         }
@@ -236,7 +192,7 @@ public final class ValueComparison {
         Method getter = each.getter();
         try {
             // A getter may replace null, or compute the field on its first call.
-            return writer == null || getter == null
+            return getter == null
                     ? compare(each.field().get(sent), each.field().get(arrived))
                     : compare(getter.invoke(sent), getter.invoke(arrived));
         } catch (ReflectiveOperationException e) {

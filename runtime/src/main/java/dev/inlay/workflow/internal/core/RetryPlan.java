@@ -36,9 +36,6 @@ public final class RetryPlan {
     /** The raised events that were meant for the failed run alone. */
     private static final Set<String> OF_ONE_RUN = Set.of(Events.CANCEL, "inlay.admitted");
 
-    /** Stalls version 1 of the executor, which would derive other UUIDs from the new execution id. */
-    private static final String NEEDS_EXECUTOR = "needs_executor_2";
-
     private final Instance failed;
     private final Run run;
     private final List<HistoryEvent> kept;
@@ -295,10 +292,6 @@ public final class RetryPlan {
                     // The failed run may still be returning the permits of its own ticket.
                     start.getInlayNotesBuilder().setTicket(Events.executionId(next));
                 }
-            } else if (events.isEmpty()
-                    && event.hasWorkflowStarted()
-                    && run.firstExecutionId().equals(run.executionId())) {
-                copy.getWorkflowStartedBuilder().getInlayNotesBuilder().addValues(NEEDS_EXECUTOR);
             } else if (Events.isTask(event) && repeated.contains(event.getEventId())) {
                 beginAgain(copy, now);
                 Integer newId = newTaskIds.get(event.getEventId());

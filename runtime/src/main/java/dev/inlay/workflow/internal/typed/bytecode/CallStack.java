@@ -5,7 +5,6 @@ import java.lang.StackWalker.StackFrame;
 import java.lang.reflect.Method;
 import java.util.List;
 import java.util.Set;
-import java.util.function.BooleanSupplier;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 
@@ -71,21 +70,21 @@ public record CallStack(String callee, List<StackFrame> frames) {
     }
 
     /** @param withoutLines whether a {@code finally} block in a class without line numbers counts */
-    public boolean isCleanup(BooleanSupplier withoutLines) {
+    public boolean isCleanup(boolean withoutLines) {
         return hasFrame(CallSites.Site::isCleanup, withoutLines);
     }
 
-    public boolean hasUnfinishedCleanup(BooleanSupplier withoutLines) {
+    public boolean hasUnfinishedCleanup(boolean withoutLines) {
         return hasFrame(site -> site.isCleanup() || site.precedesCleanup(), withoutLines);
     }
 
-    private boolean hasFrame(Predicate<CallSites.Site> test, BooleanSupplier withoutLines) {
+    private boolean hasFrame(Predicate<CallSites.Site> test, boolean withoutLines) {
         for (int i = 0; i < frames.size(); i++) {
             if (CallSites.of(frames.get(i).getDeclaringClass()).hasCleanup()) {
                 List<CallSites.Site> sites = possibleSitesOf(i);
                 if (!sites.isEmpty()
                         && sites.stream().allMatch(test)
-                        && (!sites.get(0).lacksLines() || withoutLines.getAsBoolean())) {
+                        && (!sites.get(0).lacksLines() || withoutLines)) {
                     return true;
                 }
             }

@@ -1,6 +1,5 @@
 package dev.inlay.workflow.internal.typed.executor;
 
-import dev.inlay.codec.internal.ValueComparison;
 import dev.inlay.workflow.Task;
 import dev.inlay.workflow.WorkflowFailure;
 import dev.inlay.workflow.internal.typed.bytecode.CallStack;
@@ -21,8 +20,6 @@ final class AsyncTask<T extends @Nullable Object> extends Joinable<T> {
     private Function<String, @Nullable Object> reader = json -> null;
     private @Nullable Object value;
     private boolean isRead;
-
-    private boolean isTailCall;
 
     /** What the function has thrown before it has waited. */
     private @Nullable Exception earlyFailure;
@@ -88,7 +85,6 @@ final class AsyncTask<T extends @Nullable Object> extends Joinable<T> {
         }
         Branch.TailCall tail = branch.tailCalls.remove(0);
         if (use != ResultUse.DISCARDED) {
-            isTailCall = true;
             reader = use == ResultUse.UNWRAPPED ? tail.reader() : tail.reader().andThen(tail.signature()::wrap);
         }
         Outcome result = tail.call().outcome();
@@ -149,8 +145,6 @@ final class AsyncTask<T extends @Nullable Object> extends Joinable<T> {
         if (!isRead || !parts.version().isThird()) {
             value = reader.apply(json);
             isRead = true;
-        } else if (isTailCall && !ValueComparison.isImmutable(value)) {
-            parts.version().usesThird();
         }
         return value;
     }

@@ -311,7 +311,6 @@ final class Branches {
                             + " functions of WorkflowContext.async, signals and updates that wait at a time (cure: start them in batches, or use child workflows)");
         }
         checkLocks();
-        version.requireSecond();
         branch.hasWaited = true;
         branch.hasUnfinishedCleanup = branch.uncancellable > 0 || version.hasUnfinishedCleanup(CallStack.ofThread());
         countSuspended(branch, 1);

@@ -90,7 +90,7 @@ final class Cancellation {
 
     /** A caller that repeats its request must not abort what the code does about the first one. */
     private void cancelAll(Reason reason, Supplier<WorkflowFailure> failure) {
-        if (reasons.add(reason) && (ofWorkflow == null || (!isEnding && version.usesThird()))) {
+        if (reasons.add(reason) && (ofWorkflow == null || (!isEnding && version.isThird()))) {
             ofWorkflow = failure;
             branches.overtakeBacklog();
             stop(
@@ -197,7 +197,7 @@ final class Cancellation {
         } else if (late.parent != null
                 && late.parent.isLate
                 && late.parent.interruption != null
-                && version.usesThird()) {
+                && version.isThird()) {
             late.isLate = true;
             late.interrupt(late.parent.interruption);
         }
@@ -206,7 +206,7 @@ final class Cancellation {
     /** For a message that was waiting for its turn when the run was cancelled or failed. It is stopped like a method that had begun. */
     void passOnToOvertaken(Branch handler) {
         passOnTo(handler);
-        if (!handler.isLate && version.usesThird()) {
+        if (!handler.isLate && version.isThird()) {
             handler.isLate = true;
             handler.interrupt(ofWorkflow == null ? TaskCancellation::new : ofWorkflow);
         }
@@ -227,7 +227,7 @@ final class Cancellation {
         List<Branch> reached = new ArrayList<>(List.of(top));
         for (int i = 0; i < reached.size(); i++) {
             reached.get(i).children.stream()
-                    .filter(child -> !spares(child.isProtected))
+                    .filter(child -> !child.isProtected)
                     .filter(isIncluded)
                     .forEachOrdered(reached::add);
         }
@@ -237,16 +237,9 @@ final class Cancellation {
     private List<OpenCall> callsOf(List<Branch> owners) {
         return owners.stream()
                 .flatMap(branch -> branch.calls.stream())
-                .filter(call -> !spares(call.isProtected()))
+                .filter(call -> !call.isProtected())
                 .sorted(Comparator.comparingInt(OpenCall::id))
                 .toList();
-    }
-
-    private boolean spares(boolean isProtected) {
-        if (isProtected) {
-            version.requireSecond();
-        }
-        return isProtected;
     }
 
     /** After a cancellation, the tasks that are not stored yet never begin. */
@@ -271,11 +264,7 @@ final class Cancellation {
     }
 
     private boolean withdraw(OpenCall call) {
-        boolean isWithdrawn = journal.withdraw(call.work().taskId());
-        if (isWithdrawn) {
-            version.requireSecond();
-        }
-        return isWithdrawn;
+        return journal.withdraw(call.work().taskId());
     }
 
     /** Whether a cancellation spares the call or function that begins now. */
@@ -306,22 +295,19 @@ final class Cancellation {
 
     /** @param failed the task whose exception the code would get otherwise */
     void throwIfInterrupted(boolean isProtected, @Nullable Outcome failed) {
-        throwIfInterrupted(isProtected, failed, version::usesThird);
+        throwIfInterrupted(isProtected, failed, version::isThird);
     }
 
-    /** @param hidesClass whether the failure of a signal's step loses its class here. Around a wait, released code may catch it on purpose */
+    /** @param hidesClass whether the failure of a signal's step loses its class here. Around a wait, the code of an open run may catch it on purpose */
     private void throwIfInterrupted(boolean isProtected, @Nullable Outcome failed, BooleanSupplier hidesClass) {
         Branch branch = branches.current();
-        if (branch.isInterrupted() && !dispatcher.isReadOnly() && !spares(isProtected)) {
-            if (branch.kind != Branch.Kind.RUN) {
-                version.requireSecond();
-            }
+        if (branch.isInterrupted() && !dispatcher.isReadOnly() && !isProtected) {
             WorkflowFailure failure =
                     Objects.requireNonNull(branch.interruption).get();
             if (branch.interruption instanceof FailedSignal signal && signal.isOfStep() && hidesClass.getAsBoolean()) {
                 failure = new WorkflowFailure(failure.type(), Failures.messageOf(failure), failure);
             }
-            boolean hasNext = branch.kind == Branch.Kind.RUN && !laterInterruptions.isEmpty() && version.usesThird();
+            boolean hasNext = branch.kind == Branch.Kind.RUN && !laterInterruptions.isEmpty() && version.isThird();
             branch.interruption = hasNext ? laterInterruptions.remove() : null;
             branch.thrown = failure;
             branch.replaced = failed;

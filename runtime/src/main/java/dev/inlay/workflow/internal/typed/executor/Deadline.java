@@ -38,7 +38,6 @@ final class Deadline {
         if (left != null) {
             dueMillis = journal.now().plus(left).toEpochMilli();
             isOpen = true;
-            parts.version().requireSecond();
             timer = parts.dispatcher()
                     .beginTimer(
                             left,

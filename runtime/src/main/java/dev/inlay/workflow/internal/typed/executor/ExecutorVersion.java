@@ -1,7 +1,6 @@
 package dev.inlay.workflow.internal.typed.executor;
 
 import dev.inlay.codec.CodecException;
-import dev.inlay.codec.internal.ValueComparison;
 import dev.inlay.internal.call.ReturnStyle;
 import dev.inlay.workflow.internal.core.Run;
 import dev.inlay.workflow.internal.typed.ExecutorSettings;
@@ -20,14 +19,14 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * All that differs between the versions of the executor. A run keeps a lower version for good once an instance with only that version has taken one
- * of its steps. Such an instance can take over a run of a higher version until the run relies on a difference. Only for the code of the workflow.
+ * All that differs between the versions of the executor. A run keeps the lowest version that has taken one of its steps, so that its history
+ * replays to the same result. Only for the code of the workflow.
  */
 public final class ExecutorVersion {
 
     public static final int CURRENT = 3;
 
-    /** Among the values of {@code once}, before a version. It is no JSON, so a lower version stalls whether or not the code asks for a value. */
+    /** Begins the entries among the stored values of {@code once} that are no values, but name a version or a rule that the run relies on. */
     public static final String REQUIREMENT = "needs_executor_";
 
     private final boolean isFirst;
@@ -40,37 +39,19 @@ public final class ExecutorVersion {
     /** The settings that the run has once done without, by their requirements. */
     private final Set<String> declined = new HashSet<>(0);
 
-    private boolean requiresSecond;
     private boolean hasExcludedHandlers;
 
     ExecutorVersion(Recording recording, ExecutorSettings settings, Journal journal, Abort abort) {
         this.isFirst = recording.executor == 1;
         this.isThird = recording.executor >= 3;
         this.requirements = recording.requirements;
-        this.requiresSecond = requirements.contains(REQUIREMENT + 2);
         this.settings = settings;
         this.journal = journal;
         this.abort = abort;
     }
 
-    /** The run does something that version 1 would do in another way. */
-    void requireSecond() {
-        if (!isFirst && !requiresSecond) {
-            requiresSecond = true;
-            journal.notes().addValues(REQUIREMENT + 2);
-        }
-    }
-
-    /** Whether the run has the corrections of version 3, for code that then calls {@link #usesThird} where they make a difference. */
+    /** Whether the run has the corrections of version 3. */
     boolean isThird() {
-        return isThird;
-    }
-
-    /** Whether the run does now what version 2 would do in another way. */
-    boolean usesThird() {
-        if (isThird && requirements.add(REQUIREMENT + 3)) {
-            journal.notes().addValues(REQUIREMENT + 3);
-        }
         return isThird;
     }
 
@@ -129,7 +110,6 @@ public final class ExecutorVersion {
             if (isFirst) {
                 throw refusal("makes " + branch.tailCalls.size() + " calls");
             }
-            requireSecond();
             return ResultUse.OTHER;
         }
         Branch.TailCall call = branch.tailCalls.get(0);
@@ -137,9 +117,6 @@ public final class ExecutorVersion {
         if (!hasResult) {
             return ResultUse.DISCARDED;
         } else if (!isFirst) {
-            if (call.use() == ResultUse.DISCARDED && signature.hasResult()) {
-                requireSecond();
-            }
             return call.use();
         } else if (Objects.equals(returned, call.placeholder()) || (!signature.hasResult() && returned != null)) {
             return ResultUse.RETURNED;
@@ -152,16 +129,16 @@ public final class ExecutorVersion {
     private Abort.Signal refusal(String deed) {
         return abort.misuse(
                 deed
-                        + " in WorkflowContext.async, which a run of an earlier release of Inlay cannot do (cure: return the result of one call as it is, until this run has ended)");
+                        + " in WorkflowContext.async, which a run that has begun with version 1 of the executor cannot do (cure: return the result of one call as it is, until this run has ended)");
     }
 
     /** Version 1 cancels a call in a {@code finally} block like any other, and so does version 2 in a class without line numbers. */
     boolean isCleanup(CallStack stack) {
-        return !isFirst && stack.isCleanup(this::usesThird);
+        return !isFirst && stack.isCleanup(isThird);
     }
 
     boolean hasUnfinishedCleanup(CallStack stack) {
-        return stack.hasUnfinishedCleanup(this::usesThird);
+        return stack.hasUnfinishedCleanup(isThird);
     }
 
     /** In version 1, tasks begin although a cancellation is stored, and a run completes although a cancellation has stopped a task. */
@@ -181,9 +158,6 @@ public final class ExecutorVersion {
 
     /** Version 1 lets the order of the list decide among the tasks of {@code any} that have ended. */
     <T> T winner(T firstInList, T firstToEnd) {
-        if (!firstInList.equals(firstToEnd)) {
-            requireSecond();
-        }
         return isFirst ? firstInList : firstToEnd;
     }
 
@@ -191,8 +165,6 @@ public final class ExecutorVersion {
     void release(Branch loser) {
         if (isFirst) {
             loser.children.forEach(child -> child.setAwaited(child.isAwaited()));
-        } else if (!loser.children.isEmpty()) {
-            requireSecond();
         }
         loser.setAwaited(false);
     }
@@ -203,14 +175,10 @@ public final class ExecutorVersion {
             return "";
         }
         String source = run.start().getWorkflowInstance().getInstanceId();
-        String salt = journal.uuid(source.equals(run.instanceId()) ? "" : "/" + run.instanceId());
-        if (!salt.isEmpty()) {
-            requireSecond();
-        }
-        return salt;
+        return journal.uuid(source.equals(run.instanceId()) ? "" : "/" + run.instanceId());
     }
 
-    /** Version 1 stores a value that loses something, so its runs must stay readable for it. */
+    /** Version 1 stores a value as the mapper writes it, even if that loses something. */
     boolean readsNeutralForm() {
         return !isFirst;
     }
@@ -222,26 +190,14 @@ public final class ExecutorVersion {
 
     /** Version 1 reads with the application's mapper as it is: times in UTC, sets in hash order, and an inherited {@code List<T>} as maps. */
     <T> @Nullable T read(byte[] json, Type type, Values values) {
-        if (requiresSecond && !isFirst) {
+        if (!isFirst) {
             return values.decode(json, type);
         }
-        T ofFirst;
         try {
-            ofFirst =
-                    values.plain().decode(json, type instanceof InheritedType inherited ? inherited.declared() : type);
+            return values.plain().decode(json, type instanceof InheritedType inherited ? inherited.declared() : type);
         } catch (CodecException unreadable) {
             // Version 1 cannot have gone on with this value, so its runs may read it, too.
-            T value = values.decode(json, type);
-            requireSecond();
-            return value;
+            return values.decode(json, type);
         }
-        if (isFirst) {
-            return ofFirst;
-        }
-        T value = values.decode(json, type);
-        if (ValueComparison.differ(ofFirst, value)) {
-            requireSecond();
-        }
-        return value;
     }
 }

@@ -86,7 +86,6 @@ final class LastSignals {
 
     private void record(int task, int count) {
         if (!journal.isReplaying()) {
-            version.requireSecond();
             journal.notes().putPostponedResults(task, count);
         }
     }
@@ -112,14 +111,13 @@ final class LastSignals {
         if (!version.awaitsSignals() || accepted() == 0) {
             return false;
         }
-        version.requireSecond();
         awaitSignals(branches);
         return true;
     }
 
     /** The same after the run has failed, unless it has never waited. Version 2 of the executor drops these signals. */
     boolean deliverAfterFailure(Branches branches) {
-        if (eventsInRunMethod <= 0 || accepted() == 0 || !version.usesThird()) {
+        if (eventsInRunMethod <= 0 || accepted() == 0 || !version.isThird()) {
             return false;
         }
         awaitSignals(branches);

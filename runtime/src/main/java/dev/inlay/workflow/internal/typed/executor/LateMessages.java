@@ -60,9 +60,6 @@ final class LateMessages {
         if (isRefused || (isProtected && isForbidden && cancellation.wouldStop(branch))) {
             refuseIfPossible(message);
         }
-        if (isProtected && hasSteps) {
-            parts.version().usesThird();
-        }
         return isSignal || !isInVain;
     }
 

@@ -75,7 +75,6 @@ record OtherWorkflows(Run run, RunParts parts, Catalog catalog, JsonCodec codec)
     private void send(CallStack stack, ActivityMethod activity, Object... arguments) {
         boolean isProtected = parts.cancellation().isProtected(stack);
         parts.cancellation().throwIfInterrupted(isProtected, null);
-        parts.version().requireSecond();
         Signature signature = activity.signature();
         OpenCall call = new OpenCall(
                 parts.journal().nextId(),

@@ -83,7 +83,7 @@ final class QueueEntry {
                         && !cancellation.isCancelled()
                         && concernsQueue(event)
                         && !isTimeout.test(event)
-                        && version.usesThird());
+                        && version.isThird());
         for (Gate gate = next(); gate != null; gate = next()) {
             if (!hasEntered && !journal.isDecided()) {
                 journal.notes().setIsQueued(true);

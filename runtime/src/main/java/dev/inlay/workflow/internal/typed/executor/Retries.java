@@ -32,7 +32,6 @@ final class Retries {
     /** The history has a retry that has overwritten another task. */
     void replayOverwriting() {
         bytes += MAX_APPENDED_BYTES;
-        version.requireSecond();
     }
 
     boolean canOverwrite() {
@@ -41,13 +40,7 @@ final class Retries {
 
     /** Decides whether the next task of a call overwrites this one. A suspension may have stored its result already. */
     boolean overwrites(int taskId) {
-        boolean overwrites = canOverwrite()
-                && bytes >= MAX_APPENDED_BYTES
-                && journal.events().hasFreshResult(taskId);
-        if (overwrites) {
-            version.requireSecond();
-        }
-        return overwrites;
+        return canOverwrite() && bytes >= MAX_APPENDED_BYTES && journal.events().hasFreshResult(taskId);
     }
 
     /** Why the workflow is shown as stalled, although it goes on; null if it is not. */

@@ -62,7 +62,6 @@ public final class RunCodec implements JsonCodec {
     public <T> @Nullable T decode(byte[] json, Type type) {
         // Version 1 would read the neutral form of an inherited List<T> as a list of two.
         if (type instanceof InheritedType && NeutralJson.valueOf(json) != null) {
-            version.requireSecond();
             return values.decode(json, type);
         }
         return Values.isScalar(type) ? values.decode(json, type) : version.read(json, type, values);

@@ -65,7 +65,6 @@ final class RunEnd {
         if (branches.root.isInterrupted()
                 && version.cancelsAllWork()
                 && unseen.keySet().stream().anyMatch(branch -> branch.wasInterrupted && branch.isAwaited())) {
-            version.requireSecond();
             cancellation.throwIfInterrupted();
         }
     }
@@ -140,7 +139,7 @@ final class RunEnd {
         branches.runOthers();
         branches.waitUntil(() -> branches.calls().isEmpty()
                 && branches.running().stream().noneMatch(RunEnd::willEnd)
-                && !(branches.hasBacklog() && version.usesThird()));
+                && !(branches.hasBacklog() && version.isThird()));
     }
 
     /** A handler that was not stopped may wait for the {@code @Run} method, which must therefore not wait for it. */

@@ -47,7 +47,7 @@ class CallStackTests {
         shapes.returnFromCleanup();
         assertThatThrownBy(() -> shapes.cleanUp(true)).hasMessage("declined");
 
-        assertThat(stacks).hasSize(14).allSatisfy(stack -> assertThat(stack.isCleanup(() -> true))
+        assertThat(stacks).hasSize(14).allSatisfy(stack -> assertThat(stack.isCleanup(true))
                 .isEqualTo(stack.callee().equals("close")));
     }
 }

@@ -26,7 +26,6 @@ import dev.inlay.workflow.internal.typed.declaration.Proxies;
 import dev.inlay.workflow.internal.typed.declaration.Values;
 import dev.inlay.workflow.internal.typed.declaration.WorkflowContracts;
 import dev.inlay.workflow.internal.typed.history.NewEvents;
-import dev.inlay.workflow.internal.typed.history.Recording;
 import dev.inlay.workflow.programs.ProgramModel;
 import dev.inlay.workflow.programs.ProgramModel.Cancel;
 import dev.inlay.workflow.programs.ProgramModel.Result;
@@ -78,7 +77,6 @@ class GeneratedProgramTests {
     void aProgramDoesWhatTheModelDoes(boolean replaysEachStep, boolean hasTailCalls, boolean isStrict) {
         Random random = new Random(60);
         int cancelled = 0;
-        int openToFirstExecutor = 0;
         for (int i = 0; i < PROGRAMS; i++) {
             long seed = random.nextLong();
             Cancel cancel = new Cancel(1 + 2 * random.nextInt(i % 4 == 0 ? 40 : 8), random.nextBoolean());
@@ -88,17 +86,10 @@ class GeneratedProgramTests {
 
             assertThat(result).as("seed %d, %s", seed, cancel).isEqualTo(ProgramModel.run(seed, cancel));
             cancelled += result.value().contains("cancelled") ? 1 : 0;
-            Set<String> requirements = new Recording(driver.instance.history().events()).requirements;
-            int oldest = requirements.isEmpty() ? 1 : requirements.equals(Set.of("needs_executor_2")) ? 2 : 3;
-            openToFirstExecutor += oldest == 1 ? 1 : 0;
-            for (int version = oldest; version < ExecutorVersion.CURRENT && !isStrict; version++) {
-                assertThat(driver.replayAs(version))
-                        .as("seed %d, %s", seed, cancel)
-                        .isEqualTo(result.value());
-            }
+            assertThat(driver.replay()).as("seed %d, %s", seed, cancel).isEqualTo(result.value());
         }
 
-        assertThat(List.of(cancelled, openToFirstExecutor)).allMatch(count -> count > PROGRAMS / 10);
+        assertThat(cancelled).isGreaterThan(PROGRAMS / 10);
         await().until(() -> threads.getActiveCount() == 0);
     }
 
@@ -188,11 +179,8 @@ class GeneratedProgramTests {
             }
         }
 
-        String replayAs(int version) {
-            List<HistoryEvent> history = new ArrayList<>(instance.history().events());
-            HistoryEvent.Builder opening = history.get(0).toBuilder();
-            opening.getWorkflowStartedBuilder().getInlayNotesBuilder().setExecutorVersion(version == 1 ? 0 : version);
-            history.set(0, opening.build());
+        String replay() {
+            List<HistoryEvent> history = instance.history().events();
             try (Interpreter code =
                     new Interpreter(catalog, instance.run(), history, NewEvents.none(), (step, isBusy, count) -> {
                         throw new IllegalStateException("the code waits after the end of its history");

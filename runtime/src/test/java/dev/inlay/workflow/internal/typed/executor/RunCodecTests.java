@@ -17,7 +17,6 @@ import dev.inlay.workflow.internal.typed.history.Abort;
 import dev.inlay.workflow.internal.typed.history.Journal;
 import dev.inlay.workflow.internal.typed.history.Recording;
 import java.lang.reflect.Type;
-import java.time.DayOfWeek;
 import java.time.OffsetDateTime;
 import java.time.ZonedDateTime;
 import java.util.List;
@@ -28,9 +27,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
-import org.junit.jupiter.params.provider.ValueSource;
 
-/** A run reads its values in one way from its start to its end, whichever release takes its steps. */
+/** A run reads its values in one way from its start to its end. */
 class RunCodecTests {
 
     private static final Values STRICT = new Values(JsonCodec.standard(), "shop", true);
@@ -45,8 +43,6 @@ class RunCodecTests {
 
     interface Items extends Source<Item> {}
 
-    private Journal journal;
-
     /** @param executor as a step stores it: 0 for the first */
     private RunCodec replaying(int executor, Values values) {
         HistoryEvent.Builder opening = HistoryEvent.newBuilder();
@@ -56,7 +52,7 @@ class RunCodecTests {
                 .setHasNoTasks(true);
         Recording recording = new Recording(List.of(opening.build()));
         Abort abort = new Abort();
-        journal = new Journal(recording, abort);
+        Journal journal = new Journal(recording, abort);
         return new RunCodec(values, new ExecutorVersion(recording, ExecutorSettings.UNSET, journal, abort));
     }
 
@@ -80,23 +76,12 @@ class RunCodecTests {
 
     @ParameterizedTest
     @MethodSource("readings")
-    void aRunIsClosedToTheFirstExecutorOnlyIfThatReadsAnotherValue(
+    void aRunReadsAValueAsItsVersionOfTheExecutorDoes(
             Type type, String json, String ofFirst, String ofCurrent) {
         assertThat(replaying(0, STRICT).<Object>decode(json.getBytes(UTF_8), type))
                 .hasToString(ofFirst);
-        assertThat(journal.notes().getValuesList()).isEmpty();
-
         assertThat(replaying(2, STRICT).<Object>decode(json.getBytes(UTF_8), type))
                 .hasToString(ofCurrent);
-        assertThat(journal.notes().getValuesList().contains("needs_executor_2")).isEqualTo(!ofFirst.equals(ofCurrent));
-    }
-
-    @ParameterizedTest
-    @ValueSource(strings = {"[\"MONDAY\",\"FRIDAY\"]", "[\"FRIDAY\",\"MONDAY\"]"})
-    void aHashOrderThatAgreesOnlyInThisProcessClosesTheRun(String json) {
-        replaying(2, STRICT).decode(json.getBytes(UTF_8), new TypeRef<Set<DayOfWeek>>() {}.type());
-
-        assertThat(journal.notes().getValuesList()).containsExactly("needs_executor_2");
     }
 
     @Test

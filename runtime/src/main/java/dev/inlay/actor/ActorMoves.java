@@ -16,7 +16,7 @@ import reactor.core.publisher.Mono;
  */
 final class ActorMoves implements Placement.MoveListener {
 
-    /** A new host of an earlier release does not forward {@link NestedCalls}, so a reentrant chain may be waiting for itself. */
+    /** A new host that runs daprd does not forward {@link NestedCalls}, so a reentrant chain may be waiting for itself. */
     private static final Duration MAX_REENTRANT_STAY = Duration.ofMinutes(2);
 
     private final Placement placement;

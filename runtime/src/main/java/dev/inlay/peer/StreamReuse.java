@@ -29,7 +29,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @param carried Dapr's method whose calls the streams carry. Metrics count the calls under its name
  * @param method the method of the streams. Each carried method has its own, so that no callee can mistake one kind of request for another
- * @param version the value of {@link #OFFER}. A callee that has only {@link #INVOCATIONS} accepts version 1 on every method
+ * @param version the value of {@link #OFFER}
  * @param ready the frame without bytes
  */
 record StreamReuse<Q extends MessageLite, A extends MessageLite>(

@@ -18,11 +18,7 @@ import io.grpc.CallOptions;
 import io.grpc.ClientCall;
 import io.grpc.ConnectivityState;
 import io.grpc.Context;
-import io.grpc.ForwardingServerCall.SimpleForwardingServerCall;
 import io.grpc.Metadata;
-import io.grpc.ServerCall;
-import io.grpc.ServerCallHandler;
-import io.grpc.ServerInterceptor;
 import io.grpc.Status;
 import java.time.Duration;
 import java.util.Collections;
@@ -151,28 +147,6 @@ class ActorStreamReuseTests extends StreamReuseFixture {
     @Test
     void aCalleeThatKnowsOnlyDaprsProtocolGetsNothingElse() {
         startWithoutReuse();
-
-        assertThatNoStreamIsOpened();
-    }
-
-    @Test
-    void aCalleeThatReusesStreamsOnlyForInvocationsIsAskedForNone() {
-        // Release 89d4ba38 confirms version 1 on any method.
-        startWithoutReuse(new ServerInterceptor() {
-            @Override
-            public <Q, A> ServerCall.Listener<Q> interceptCall(
-                    ServerCall<Q, A> call, Metadata headers, ServerCallHandler<Q, A> next) {
-                return next.startCall(
-                        new SimpleForwardingServerCall<>(call) {
-                            @Override
-                            public void sendHeaders(Metadata response) {
-                                response.put(StreamReuse.OFFER, "1");
-                                super.sendHeaders(response);
-                            }
-                        },
-                        headers);
-            }
-        });
 
         assertThatNoStreamIsOpened();
     }

@@ -77,7 +77,7 @@ final class RootReplacement {
         parts.put(TrustBundle.ROOTS, Pem.of(next.roots()));
         parts.put(TrustBundle.ISSUER, Pem.of(next.chain()));
         parts.put(TrustBundle.ISSUER_KEY, Pem.of(next.key()));
-        // Older versions of sentry only accept the Secret if it contains a rotation state.
+        // Ends a rotation that is in progress.
         parts.put(TrustBundle.ROTATION, rotation("idle"));
         write(parts, List.of(TrustBundle.NEXT_ISSUER, TrustBundle.NEXT_ISSUER_KEY));
     }

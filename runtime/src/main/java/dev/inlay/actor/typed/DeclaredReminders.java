@@ -238,7 +238,7 @@ final class DeclaredReminders {
             }
         }
 
-        /** One that is over keeps its former times, so that an earlier release with these times does not create it again. */
+        /** One that is over stays as it is stored, unless the new times extend it. */
         private void edit(String name, Schedule times) {
             ReminderProgress before = progress(name);
             boolean isDue = name.equals(due) && before.isScheduled();

@@ -45,7 +45,7 @@ final class RemindersWithoutMethod {
      */
     Mono<TriggerResult> trigger(ActorKey actor, String name, String reason, Consumer<RemindersDocument> written) {
         Mono<TriggerResult> declined = Mono.error(() -> UndeliveredException.declined(reason));
-        // Instances of earlier releases do not say what they have, and a deployment can be rolled back.
+        // A deployment can be rolled back, and only the members of a cluster say what they have.
         boolean mayBeDeploying = time.since(startNanos).compareTo(DeclineTimeout.MAX_WAIT) < 0;
         if (mayBeDeploying || isOfPeer.test(actor.type(), name)) {
             return declined;

@@ -60,7 +60,7 @@ final class DashboardRoutes {
             WorkflowAdminEndpoints.RETRY,
             WorkflowAdminEndpoints.RERUN);
 
-    /** What the commands for workflows and jobs need besides. The Actuator endpoint was released without them. */
+    /** What the commands for workflows and jobs need besides. */
     private static final Set<String> COMMAND_NAMES = Set.of(
             "ListJobMethods",
             "GetJobStatus",

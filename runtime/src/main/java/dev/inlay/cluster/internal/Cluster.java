@@ -25,15 +25,11 @@ import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 import org.slf4j.event.Level;
 import reactor.core.publisher.Mono;
 
 /** What a runtime gets from a cluster instead of from the control plane: identity, placement and name resolution. Thread-safe. */
 public final class Cluster {
-
-    private static final Logger LOG = LoggerFactory.getLogger(Cluster.class);
 
     private final String id = RandomIds.uuid();
     private final AppIdentity app;
@@ -111,15 +107,7 @@ public final class Cluster {
 
     /** What stands for the address of this instance if it needs no internal port; otherwise null. Follows {@link #join}. */
     public @Nullable PeerAddress addressWithoutPort() {
-        if (settings.calls() != Calls.DATABASE) {
-            return null;
-        } else if (member.hasPeerWithoutMailbox()) {
-            LOG.info(
-                    "This instance opens its internal port despite inlay.cluster.calls=database, because the application has a member of an"
-                            + " earlier release. After the next start, the port stays closed");
-            return null;
-        }
-        return PortlessAddress.of(id);
+        return settings.calls() == Calls.DATABASE ? PortlessAddress.of(id) : null;
     }
 
     /** Refuses further calls through the database, and completes when those in progress have been answered. */

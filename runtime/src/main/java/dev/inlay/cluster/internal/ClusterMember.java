@@ -123,13 +123,6 @@ final class ClusterMember implements Membership.Participant, MemberPlacement.Mem
         return mailbox;
     }
 
-    /** Whether the application has a member that can call this instance only at a port. */
-    boolean hasPeerWithoutMailbox() {
-        return list.others()
-                .map(MemberList.Entry::description)
-                .anyMatch(other -> other.app().equals(app) && other.mailbox() == null);
-    }
-
     /** Sets the listener for the moments at which the database may have lost writes. */
     void onRejoin(Runnable listener) {
         rejoinListener = listener;
@@ -248,7 +241,6 @@ final class ClusterMember implements Membership.Participant, MemberPlacement.Mem
                 types.isEmpty() ? null : probes.candidacy(reachability.withheld()),
                 isClient,
                 contracts.own(),
-                true,
                 address == null && !portDemand.isStarted()
                         ? ""
                         : instance.updateAndGet(first -> first.isEmpty() ? process.get() : first),

@@ -33,7 +33,6 @@ final class HostElection {
         this.type = type;
         this.self = self;
         Stream<Entry> rivals = peers.stream()
-                .filter(peer -> peer.description().candidacy() != null)
                 .filter(peer -> isHost(peer) || peer.description().withheld().contains(type));
         this.candidates = Stream.concat(Stream.of(self), rivals).toList();
     }

@@ -5,7 +5,6 @@ import dev.inlay.peer.internal.MemberGate;
 import dev.inlay.time.TimeSource;
 import java.time.Duration;
 import java.util.HashSet;
-import java.util.List;
 import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
@@ -18,7 +17,7 @@ import reactor.core.publisher.Sinks;
  * Keeps calls among the members of one database, although a copy of it lists the members of the original.
  *
  * <p>A member exchanges calls only with <em>confirmed</em> members: those that have acknowledged a version since it joined. The rows in a
- * copy never do. The caller checks this, too, because members of earlier releases accept any caller.
+ * copy never do. The caller checks this, too, so that a copy sends nothing to the addresses of the original.
  *
  * <p>Thread-safe, but {@link #follow} and {@link #forget} must not overlap.
  */
@@ -41,26 +40,21 @@ final class MemberAdmission implements MemberGate {
     /** @param outdated completes when there is a later view */
     private record View(Members listed, Members confirmed, Sinks.Empty<Void> outdated) {}
 
-    /** @param hasAnonymous whether one is of a release whose calls have no id */
-    private record Members(Set<String> ids, boolean hasAnonymous, Set<PeerAddress> addresses) {
+    private record Members(Set<String> ids, Set<PeerAddress> addresses) {
 
-        static final Members NONE = new Members(Set.of(), false, Set.of());
+        static final Members NONE = new Members(Set.of(), Set.of());
 
         static Members of(MemberList list, Set<String> ids) {
-            List<MemberDescription> members = list.members().values().stream()
-                    .filter(member -> ids.contains(member.id()))
-                    .map(MemberList.Entry::description)
-                    .toList();
             return new Members(
                     Set.copyOf(ids),
-                    members.stream().anyMatch(member -> !member.sendsId()),
-                    members.stream()
-                            .flatMap(member -> Stream.ofNullable(member.address()))
+                    list.members().values().stream()
+                            .filter(member -> ids.contains(member.id()))
+                            .flatMap(member -> Stream.ofNullable(member.description().address()))
                             .collect(Collectors.toUnmodifiableSet()));
         }
 
         boolean hasCaller(@Nullable String id) {
-            return id == null ? hasAnonymous : ids.contains(id);
+            return id != null && ids.contains(id);
         }
 
         boolean hasAddress(PeerAddress address) {

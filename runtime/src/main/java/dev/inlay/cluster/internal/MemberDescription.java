@@ -23,13 +23,12 @@ import org.jspecify.annotations.Nullable;
  * @param address its internal port; null while that is not open
  * @param isServing whether it accepts calls of its app id; without an address, it opens its port when another application joins
  * @param actorTypes those that it hosts
- * @param routingRules as a {@link RuleDirectory} has them; empty also for a release that does not advertise them
- * @param candidacy null if it has no actor types, or is of a release that hosts its types in any case
+ * @param routingRules as a {@link RuleDirectory} has them
+ * @param candidacy null if it has no actor types
  * @param isClient whether it will never host actors
- * @param contract the fingerprints of what it stores and handles; empty also for a release that does not announce them
- * @param sendsId whether its calls have its id; false for a release whose calls do not
- * @param instance its name in the history of jobs; empty while it starts, for a client, and for a release that does not tell
- * @param mailbox null on a store without one, and for a release without one
+ * @param contract the fingerprints of what it stores and handles
+ * @param instance its name in the history of jobs; empty while it starts, and for a client
+ * @param mailbox null on a store without one
  */
 record MemberDescription(
         AppIdentity app,
@@ -40,7 +39,6 @@ record MemberDescription(
         @Nullable Candidacy candidacy,
         boolean isClient,
         Set<String> contract,
-        boolean sendsId,
         String instance,
         @Nullable MailboxOffer mailbox) {
 
@@ -99,9 +97,8 @@ record MemberDescription(
         if (!contract.isEmpty()) {
             fields.put("contract", new TreeSet<>(contract));
         }
-        if (sendsId) {
-            fields.put("sendsId", true);
-        }
+        // Release b3e8a4e5 reads this field. Without it, its members would accept calls that name no member.
+        fields.put("sendsId", true);
         if (!instance.isEmpty()) {
             fields.put("instance", instance);
         }
@@ -128,7 +125,6 @@ record MemberDescription(
                     candidacy(fields),
                     Boolean.TRUE.equals(fields.get("client")),
                     fields.get("contract") instanceof List<?> contract ? strings(contract) : Set.of(),
-                    Boolean.TRUE.equals(fields.get("sendsId")),
                     fields.get("instance") instanceof String instance ? instance : "",
                     MailboxOffer.of(fields.get("mailbox")));
         }

@@ -46,8 +46,7 @@ record Reachability(
             }
         }
         Set<String> unreachableTypes = peers.stream()
-                .filter(peer ->
-                        unreachable.containsKey(peer.id()) && peer.description().candidacy() != null)
+                .filter(peer -> unreachable.containsKey(peer.id()))
                 .flatMap(peer -> peer.description().actorTypes().stream())
                 .collect(Collectors.toSet());
         return new Reachability(

@@ -11,7 +11,7 @@ public final class UndeliveredException extends RuntimeException {
     /** Dapr's protocol between instances carries only the text of an error. */
     private static final String SUFFIX = "; the trigger was not delivered";
 
-    /** Ends with the other suffix, so that an instance of an earlier release lets the trigger wait, too. */
+    /** Ends with the other suffix, because a declined trigger is also an undelivered one. */
     private static final String DECLINED = "; the handler is missing" + SUFFIX;
 
     public UndeliveredException(Throwable cause) {

@@ -294,7 +294,7 @@ public final class DeclaredJobs {
                     job.key().name(),
                     ErrorMessages.of(refusal),
                     isExtended(job)
-                            ? ". Dapr's scheduler and those of earlier releases have no fixed delay, no L, W, # or 7, and not Spring's meaning of the day fields (cure: Inlay's current scheduler, or a schedule without these)"
+                            ? ". Dapr's scheduler has no fixed delay, no L, W, # or 7, and not Spring's meaning of the day fields (cure: Inlay's scheduler, or a schedule without these)"
                             : "");
         }
     }
@@ -327,7 +327,7 @@ public final class DeclaredJobs {
         });
     }
 
-    /** An instance of an earlier release can trigger a job whose schedule it cannot read, and then leaves it without a next time. */
+    /** A stored job has no next time if a release that could not read its schedule has triggered it. */
     private Mono<Void> repair(Job present) {
         JobControl control = isExtended(present) ? scheduler.extension(JobControl.class) : null;
         if (control == null) {

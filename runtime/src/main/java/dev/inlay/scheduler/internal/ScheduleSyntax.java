@@ -16,7 +16,7 @@ public final class ScheduleSyntax {
 
     private ScheduleSyntax() {}
 
-    /** Whether Dapr's scheduler and those of earlier releases refuse it. */
+    /** Whether Dapr's scheduler refuses it. */
     public static boolean isExtended(String schedule) {
         return schedule.startsWith(SPRING) || schedule.endsWith(AFTER_RUN) || hasSpringDays(schedule);
     }

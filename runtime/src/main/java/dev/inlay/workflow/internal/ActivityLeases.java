@@ -19,8 +19,8 @@ import reactor.core.publisher.Sinks;
  * Keeps an activity from running twice when the actor that would repeat it moves. The instance that runs the activity holds a lease in the
  * actor's new host, and a repetition waits until nobody holds one. Thread-safe.
  *
- * <p>That actor is the workflow, or the activity's own if it has a reminder. Released versions hold the lease of the former by periodic
- * reports, and that of the latter by an open stream, so both messages exist.
+ * <p>That actor is the workflow, or the activity's own if it has a reminder. The lease of the former is held by periodic
+ * reports, and that of the latter by an open stream.
  */
 final class ActivityLeases {
 

@@ -146,7 +146,7 @@ final class AttemptStops implements Worker {
         return attempts.isEmpty() ? Mono.empty() : ask(instanceId, attempts);
     }
 
-    /** Never fails, because daprd and earlier releases do not know the question. */
+    /** Never fails, because daprd does not know the question. */
     private Mono<Void> ask(String instanceId, Map<StopSignal, AttemptId> attempts) {
         AttemptIds question =
                 AttemptIds.newBuilder().addAllAttempts(attempts.values()).build();

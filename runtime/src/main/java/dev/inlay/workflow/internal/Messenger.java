@@ -154,7 +154,7 @@ final class Messenger {
                 .onErrorMap(
                         error -> PeerFailures.lacksMethod(method, error),
                         error -> Refusal.RETRY.exception(
-                                "its instance runs daprd or an earlier release of Inlay, which lacks this operation (cure: finish the upgrade): ",
+                                "its instance runs daprd, which lacks this operation (cure: finish the migration to Inlay): ",
                                 error))
                 .then();
     }
@@ -229,8 +229,7 @@ final class Messenger {
                 .timeout(
                         Workflows.MAX_WAIT,
                         Mono.error(() -> Refusal.RETRY.exception(
-                                "the application '" + appId + "' has not answered (an earlier release stays silent"
-                                        + " about a workflow that does not exist): ",
+                                "the application '" + appId + "' has not answered: ",
                                 null)),
                         time.scheduler())
                 .filter(response -> response.status() != Protocol.NOT_FOUND)

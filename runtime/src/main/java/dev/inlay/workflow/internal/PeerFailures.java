@@ -22,8 +22,7 @@ final class PeerFailures {
     /** The failure of a method, as another instance must see it. */
     static Throwable toPeer(String method, Throwable error) {
         if (!(error instanceof WorkflowException refused)) {
-            // daprd and earlier releases look only at the end of the text, and would take a failure of a store for a
-            // refusal.
+            // daprd looks only at the end of the text, and would take a failure of a store for a refusal.
             String text = ErrorMessages.of(error);
             return Refusal.of(error) == null
                             && Stream.of(Refusal.values()).map(Refusal::ending).anyMatch(text::endsWith)
@@ -86,13 +85,10 @@ final class PeerFailures {
         return error;
     }
 
-    /** Whether daprd or an earlier release has answered that it does not have the method. */
+    /** Whether daprd has answered that it does not have the method. */
     static boolean lacksMethod(String method, Throwable error) {
-        if (!(error.getCause() instanceof PeerException peer)) {
-            return false;
-        }
-        String text = String.valueOf(peer.description());
-        return text.endsWith(Protocol.NO_SUCH_METHOD + ": " + method) || text.endsWith("/method/" + method);
+        return error.getCause() instanceof PeerException peer
+                && String.valueOf(peer.description()).endsWith(Protocol.NO_SUCH_METHOD + ": " + method);
     }
 
     private static String workflow(String id) {

@@ -34,7 +34,7 @@ final class Protocol {
     /** In the failure of daprd for one of Inlay's methods. */
     static final String NO_SUCH_METHOD = "no such method";
 
-    /** The same as {@link #ADD_EVENT}, under a name that a release refuses which would ignore the start in the event. */
+    /** The same as {@link #ADD_EVENT}, under a name that daprd refuses, because it would ignore the start in the event. */
     static final String ADD_EVENT_WITH_START = "InlayAddEventWithStart";
 
     static final String RETRY = "InlayRetry";

@@ -7,7 +7,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * The limits and the load of a queue of workflows.
  *
- * @param load null if the queue has only a limit per key, whose workflows nothing counts together, or if an older release hosts it
+ * @param load null if the queue has only a limit per key, whose workflows nothing counts together
  */
 public record QueueStatus(Definition queue, @Nullable Load load) {
 

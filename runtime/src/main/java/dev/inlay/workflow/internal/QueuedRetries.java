@@ -45,7 +45,7 @@ record QueuedRetries(Queues queues, TimeSource time) {
         Mono<Void> cancellation = queues.cancelReservations(route, ticket, sender);
         Mono<Void> refusal = cancellation.then(Mono.error(() -> Refusal.RETRY.exception(
                 "its queue '" + route.queue()
-                        + "' has no free slot, or is hosted by an earlier release (cure: retry it later): ",
+                        + "' has no free slot (cure: retry it later): ",
                 null)));
         return gates.concatMap(gate -> awaitPermit(gate, ticket, sender))
                 .then()

@@ -77,13 +77,12 @@ public final class Queues {
         return routes.apply(run);
     }
 
-    /** Reserves places in their order, with one attempt. Returns the tickets that have a permit: none if the host is of a release without reservations. */
+    /** Reserves places in their order, with one attempt. Returns the tickets that have a permit. */
     Flux<Ticket> reserve(String queueId, List<QueueRequest> places) {
         return attempt(
                         queueId,
                         RESERVE,
                         ReservationRequest.newBuilder().addAllPlaces(places).build())
-                .onErrorComplete(error -> PeerFailures.lacksMethod(RESERVE, error))
                 .flatMap(response -> response.body().toBytes(places.size()))
                 .flatMapMany(permits -> Flux.range(0, permits.length).filter(i -> permits[i] == 1))
                 .map(i -> places.get(i).getTicket());
@@ -145,7 +144,6 @@ public final class Queues {
                                                 shared.concurrency() > 0 && !QueueWaiters.isPlaceholder(holder))
                                         .map(Ticket::getInstanceId)
                                         .toList(),
-                                state.getTail() - state.getHead())))
-                .onErrorReturn(error -> PeerFailures.lacksMethod(READ, error), new QueueStatus(queue, null));
+                                state.getTail() - state.getHead())));
     }
 }

@@ -241,7 +241,7 @@ public final class Workflows implements WorkflowOperations {
 
     /**
      * The same as {@link #status}, for a caller that wants the end. The instance that hosts the workflow waits a moment for the end, so that a
-     * short workflow needs neither a read of its history nor a stream. The store answers if that instance does not, as an earlier release.
+     * short workflow needs neither a read of its history nor a stream. The store answers if that instance does not, as daprd.
      */
     public Mono<WorkflowMetadata> endOrStatus(String instanceId) {
         return Mono.defer(() -> actors.isHere(types.workflow(instanceId))

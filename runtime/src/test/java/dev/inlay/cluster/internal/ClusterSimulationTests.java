@@ -368,22 +368,6 @@ class ClusterSimulationTests {
         }
     }
 
-    /** It would neither confirm a new member nor withdraw. */
-    @Test
-    void aMemberOfAnEarlierReleaseKeepsItsActorsAndKeepsNobodyFromHosting() {
-        database.new Connection(clock.new Process(0))
-                .put("earlier", """
-                {"appId":"shop","namespace":"default","address":"10.0.0.2:50002","serving":true,"actorTypes":["Counter"]}""", Duration.ofHours(1))
-                .subscribe();
-        clock.advance(STEP);
-        SimulatedInstance upgraded = start();
-
-        clock.advance(ofSeconds(20));
-
-        assertThat(upgraded.placement.members()).hasSize(2);
-        assertThat(upgraded.member.status().warning()).contains("cannot connect to 10.0.0.2:50002");
-    }
-
     /** The figures of docs/cluster.md. */
     @Test
     void anInstanceSendsOneStatementASecondAndReadsTheListOnlyWhenItChanges() {

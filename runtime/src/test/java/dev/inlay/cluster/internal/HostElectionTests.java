@@ -31,7 +31,7 @@ class HostElectionTests {
         return new Entry(
                 id,
                 "",
-                new MemberDescription(app, null, true, types, Map.of(), candidacy, false, Set.of(), true, "", null),
+                new MemberDescription(app, null, true, types, Map.of(), candidacy, false, Set.of(), "", null),
                 null);
     }
 

@@ -60,7 +60,6 @@ class MailboxTests {
         }
     };
 
-    /** @param calls null for a release without a mailbox */
     private SimulatedInstance start(Calls calls) {
         String id = "member" + ++started;
         SimulatedClock.Process process = clock.new Process(random.nextInt());
@@ -70,14 +69,12 @@ class MailboxTests {
             probes++;
             return hasNetwork ? Mono.empty() : Mono.error(new ConnectException("Connection refused"));
         });
-        if (calls != null) {
-            instance.member
-                    .mailbox()
-                    .enable(
-                            calls,
-                            () -> new Mailbox.Settings(
-                                    id, table.new Connection(process), echo, MAX_MESSAGE_BYTES, Duration.ofSeconds(9)));
-        }
+        instance.member
+                .mailbox()
+                .enable(
+                        calls,
+                        () -> new Mailbox.Settings(
+                                id, table.new Connection(process), echo, MAX_MESSAGE_BYTES, Duration.ofSeconds(9)));
         instance.start();
         pass(3);
         return instance;
@@ -347,10 +344,5 @@ class MailboxTests {
         pass(2);
         assertThat(usesDatabase(network, portless)).isTrue();
         assertThat(calls).extracting(call -> call.getNow("")).containsExactly("a", "b");
-        assertThat(portless.member.hasPeerWithoutMailbox()).isFalse();
-
-        SimulatedInstance released = start(null);
-        assertThat(usesDatabase(portless, released)).isFalse();
-        assertThat(portless.member.hasPeerWithoutMailbox()).isTrue();
     }
 }

@@ -24,7 +24,6 @@ class MemberListTests {
                         null,
                         false,
                         Set.of(),
-                        true,
                         "",
                         null)
                 .toJson();

@@ -86,7 +86,7 @@ final class Lab {
     int workflowTasks;
     int openedStreams;
 
-    /** The methods that no instance has for calls of another instance, as if it ran an earlier release. */
+    /** The methods that no instance has for calls of another instance, as if it ran daprd. */
     Set<String> unknownMethods = Set.of();
 
     WorkflowSettings settings;

@@ -93,11 +93,8 @@ class RefusalTests {
     @Test
     void onlyAnotherInstanceCanLackAMethod() {
         String ofDaprd = "no such method: InlayRetry";
-        String ofRelease = "actor method not found: actors/t/w/method/InlayRetry";
 
         assertThat(PeerFailures.lacksMethod(Protocol.RETRY, answer(Status.Code.INTERNAL, ofDaprd)))
-                .isTrue();
-        assertThat(PeerFailures.lacksMethod(Protocol.RETRY, answer(Status.Code.INTERNAL, ofRelease)))
                 .isTrue();
         assertThat(PeerFailures.lacksMethod(Protocol.RETRY, new IllegalStateException(ofDaprd)))
                 .isFalse();

@@ -82,7 +82,7 @@ class RemoteResultTests {
     }
 
     @Test
-    void theStoreAnswersAtOnceForAHostOfAnEarlierRelease() {
+    void theStoreAnswersAtOnceForAHostThatLacksTheMethod() {
         beans.signal(id, "done");
         lab.unknownMethods = Set.of(Protocol.AWAIT_END);
 

@@ -89,8 +89,7 @@ import reactor.core.publisher.Sinks;
 class ClusterTlsTests {
 
     private static final String PAYLOAD = "card 4111-1111-1111-1111";
-    private static final String OLD_DESCRIPTION = "{\"appId\":\"shop\",\"namespace\":\"default\",\"actorTypes\":[]}";
-    private static final String DESCRIPTION = OLD_DESCRIPTION.replace("}", ",\"sendsId\":true}");
+    private static final String DESCRIPTION = "{\"appId\":\"shop\",\"namespace\":\"default\",\"actorTypes\":[]}";
 
     private static EmbeddedRedis redis;
 
@@ -301,7 +300,7 @@ class ClusterTlsTests {
 
     /** The callee has had no time to read the list. */
     @Test
-    void aMemberThatHasJustJoinedIsAcceptedAlsoIfItsReleaseSendsNoId() {
+    void aMemberThatHasJustJoinedIsAcceptedIfItSendsItsId() {
         ManagedChannel holder = connectWithStoredKeys(start(member("bank")));
         String method = ServiceInvocationGrpc.getCallLocalMethod().getFullMethodName();
         try (TestClusterStores stores = new TestClusterStores()) {
@@ -310,11 +309,9 @@ class ClusterTlsTests {
             join(store, "new", DESCRIPTION);
             rawCall(holder, method, "new");
             assertThatThrownBy(() -> rawCall(holder, method, null)).hasMessageContaining("not in the member list");
-            join(store, "old", OLD_DESCRIPTION);
-            rawCall(holder, method, null);
         }
 
-        assertThat(calls).hasValue(2);
+        assertThat(calls).hasValue(1);
     }
 
     private static void join(ClusterStore store, String id, String description) {
@@ -334,7 +331,6 @@ class ClusterTlsTests {
 
             store.put("new", DESCRIPTION, rest).block(LIMIT);
             assertThatThrownBy(() -> rawCall(holder, method, "new")).hasMessageContaining("not in the member list");
-            store.put("old", OLD_DESCRIPTION, rest).block(LIMIT);
             assertThatThrownBy(() -> rawCall(holder, method, null)).hasMessageContaining("not in the member list");
         }
 

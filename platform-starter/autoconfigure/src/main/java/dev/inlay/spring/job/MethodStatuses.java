@@ -64,7 +64,7 @@ final class MethodStatuses {
         return isKnown && counts != null ? counts.getOrDefault(method, 0L) : null;
     }
 
-    /** Never fails, because the other gauges need no count. A scheduler of an earlier release has none. */
+    /** Never fails, because the other gauges need no count. Dapr's scheduler has none. */
     private Mono<Void> countFailed(Scheduler realTime) {
         Map<String, Long> last = failed;
         boolean areMany = last != null

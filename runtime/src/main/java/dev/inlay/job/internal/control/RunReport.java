@@ -27,11 +27,6 @@ public record RunReport(
     /** An instance repeats what is active at least this often. */
     public static final Duration RENEWAL_INTERVAL = Duration.ofSeconds(10);
 
-    /** An instance of an earlier release sends no texts. */
-    public RunReport {
-        texts = Objects.requireNonNullElse(texts, Map.of());
-    }
-
     /**
      * @param running by the ids of their triggers
      * @param waiting how many jobs of each method wait in the instance
@@ -41,7 +36,7 @@ public record RunReport(
 
         public static final Active NONE = new Active(Map.of(), Map.of(), Map.of());
 
-        /** An instance of an earlier release has no texts. */
+        /** The documents that 29c4e4d7 has stored have no texts. */
         public Active {
             texts = Objects.requireNonNullElse(texts, Map.of());
         }

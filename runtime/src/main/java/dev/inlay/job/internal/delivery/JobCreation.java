@@ -90,7 +90,7 @@ public record JobCreation(JobStore store, TriggerLoop triggers, JobTimes times, 
     /** Adds the failure policy that is applied, and the one repetition of a reminder with a period of zero. */
     public static ScheduleJobRequest withDefaults(ScheduleJobRequest request) {
         Job.Builder job = request.getJob().toBuilder();
-        // Dapr's sidecar and those of earlier releases do not say that it is triggered once.
+        // Dapr's sidecar does not say that it is triggered once.
         if (request.getMetadata().getTarget().hasActor()
                 && !job.hasRepeats()
                 && job.getSchedule().equals("@every 0s")) {

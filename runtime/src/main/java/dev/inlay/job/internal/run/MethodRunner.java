@@ -190,7 +190,7 @@ public final class MethodRunner {
                 || registry.failureMethodOf(definition.name()) != null;
         if (isAffected && !hasWarned.getAndSet(true)) {
             LOG.warn(
-                    "The scheduler is Dapr's or that of an earlier release. For the job method '{}', it retries by the failure policy of each job, applies concurrency to each instance, and ignores noRetryFor, onFailure, rate, inlay.jobs.include and inlay.jobs.exclude (cure: Inlay's scheduler, of this release or a later one)",
+                    "The scheduler is Dapr's. For the job method '{}', it retries by the failure policy of each job, applies concurrency to each instance, and ignores noRetryFor, onFailure, rate, inlay.jobs.include and inlay.jobs.exclude (cure: Inlay's scheduler, of this release or a later one)",
                     definition.name());
         }
     }

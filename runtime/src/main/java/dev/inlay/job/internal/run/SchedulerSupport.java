@@ -9,7 +9,7 @@ import dev.inlay.time.TimeSource;
 import java.time.Duration;
 import reactor.core.publisher.Mono;
 
-/** Refuses a task whose options the scheduler would ignore, because it is Dapr's or that of release 29c4e4d7 or earlier. Thread-safe. */
+/** Refuses a task whose options the scheduler would ignore, because it is Dapr's. Thread-safe. */
 public final class SchedulerSupport {
 
     /** The caller may be in a transaction, whose outbox is meant to outlast a scheduler that is down. */
@@ -46,7 +46,7 @@ public final class SchedulerSupport {
                         SchedulerSupport::isUnsupported,
                         error -> new JobSchedulerException(
                                 JobSchedulerException.Reason.FAILED,
-                                "the scheduler is Dapr's or that of an earlier release, and knows no concurrency keys, no choice for a duplicate and no onFailure (cure: Inlay's scheduler, of this release or a later one)",
+                                "the scheduler is Dapr's, and knows no concurrency keys, no choice for a duplicate and no onFailure (cure: Inlay's scheduler, of this release or a later one)",
                                 error.getCause()))
                 .then();
     }

@@ -25,7 +25,7 @@ public final class TaskData {
         return choice == OnDuplicate.DROP ? type : DataTypes.withEntry(type, ON_DUPLICATE, choice.name());
     }
 
-    /** Whether a scheduler or an outbox of release 29c4e4d7 would ignore an option. */
+    /** Whether Dapr's scheduler would ignore an option. */
     public static boolean hasOptions(String type) {
         return concurrencyKeyOf(type) != null || onDuplicateOf(type) != OnDuplicate.DROP;
     }

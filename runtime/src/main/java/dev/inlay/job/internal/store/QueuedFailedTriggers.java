@@ -66,7 +66,7 @@ public final class QueuedFailedTriggers implements FailedTriggerStore {
                 .delayUntil(each -> expire(each, now));
     }
 
-    /** Instances of an earlier release add such triggers for as long as they run. */
+    /** Moves the triggers that are stored in {@link QueueNames#FORMER_FAILED} to the queues of their methods. */
     private Mono<Void> adopt(String prefix) {
         return store.former(prefix, PAGE)
                 .flatMap(page -> Flux.fromIterable(page)

@@ -3,8 +3,7 @@ package dev.inlay.job.internal.trigger;
 import java.time.Instant;
 
 /**
- * Which attempt of which due time a trigger is. A handler finds it in its Reactor context, unless the scheduler is Dapr's or that of an
- * earlier release.
+ * Which attempt of which due time a trigger is. A handler finds it in its Reactor context, unless the scheduler is Dapr's.
  *
  * @param created when the job was registered, in microseconds
  * @param triggered how many due times are done

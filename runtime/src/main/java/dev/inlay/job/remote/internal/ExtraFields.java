@@ -31,10 +31,10 @@ public final class ExtraFields {
     private static final int LAST_ATTEMPT = 1002;
     private static final int RETRY = 1003;
 
-    /** Is sent with {@link #UNDELIVERED}, so that a scheduler of an earlier release lets the trigger wait, too. */
+    /** Is sent with {@link #UNDELIVERED}. */
     private static final int DECLINED = 1004;
 
-    /** Is sent with a success, which is what status 404 means for Dapr's scheduler and those of earlier releases. */
+    /** Is sent with a success, which is what status 404 means for Dapr's scheduler. */
     private static final int NOT_FOUND = 1005;
 
     private static final int INSTANCE = 1006;

@@ -31,7 +31,7 @@ public sealed interface Request {
      */
     record Wake(String reminder, boolean hasBacklog) implements Request {
 
-        /** For a stalled workflow that new code has found in the index. daprd and earlier releases also run the inbox for this name. */
+        /** For a stalled workflow that new code has found in the index. daprd also runs the inbox for this name. */
         public static final String DEPLOYMENT = "new-event-deployment";
     }
 

@@ -32,7 +32,6 @@ class StoredMembersTests {
                         new MemberDescription.Candidacy(Set.of(), Set.of(PORTLESS), Set.of()),
                         false,
                         Set.of("9d0ddc06fb"),
-                        true,
                         "shop-1:7694",
                         new MailboxOffer(Calls.AUTO, "711a0b33-ee0b-4a22-867e-728d2ad73bda", true)));
     }

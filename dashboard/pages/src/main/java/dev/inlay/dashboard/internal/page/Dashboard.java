@@ -86,7 +86,6 @@ public final class Dashboard {
                 List.of(
                         new Form("/state", "state", state::change),
                         new Form(TopicPage.PATH, "topics", topics::change),
-                        new Form(JobForm.FORMER_PATH, "message", new JobForm(applications)::submitFormer),
                         new Form(WorkflowPage.PATH, "message", new WorkflowForm(workflows, json)::submit),
                         new Form(JobListPage.PATH, "message", new JobForm(applications)::submit),
                         new Form(OutboxPage.PATH, "message", outbox::change),

@@ -51,11 +51,11 @@ final class FailedReads {
                         && ((refusal.code().isEmpty() && MISSING_ROUTES.contains(refusal.status()))
                                 || MISSING_FEATURES.contains(refusal.code())
                                 || lacksScheduler(refusal)
-                                || hasOlderScheduler(refusal)));
+                                || hasDaprsScheduler(refusal)));
     }
 
-    /** Released runtimes tell this only in the message. */
-    private static boolean hasOlderScheduler(Throwable error) {
+    /** A runtime tells this only in the message. */
+    private static boolean hasDaprsScheduler(Throwable error) {
         return String.valueOf(error.getMessage()).contains("(cure: Inlay's scheduler, of this release or a later one)");
     }
 

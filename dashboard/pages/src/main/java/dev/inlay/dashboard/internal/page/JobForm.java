@@ -13,9 +13,6 @@ import reactor.core.publisher.Mono;
 /** Changes the jobs, methods, runs or failed triggers that a form has in its fields {@code item…}, all failed triggers, or those of one cause. */
 record JobForm(ApplicationApi api) {
 
-    /** The pages of release 29c4e4d7 submit their failed triggers here. */
-    static final String FORMER_PATH = "/failed-triggers";
-
     private static final Logger LOG = LoggerFactory.getLogger(JobForm.class);
     private static final List<String> ACTIONS =
             List.of("run", "pause", "resume", "cancel", "delete", "retry", "discard");
@@ -61,20 +58,6 @@ record JobForm(ApplicationApi api) {
                                                         + " have ended or were removed in the meantime.",
                                         back))
                 .onErrorResume(error -> Mono.just(message(changed.get(), String.valueOf(error.getMessage()), back)));
-    }
-
-    /** The form at {@link #FORMER_PATH}, which has the id of one failed trigger, or none for all. */
-    Mono<Object> submitFormer(Parameters form) {
-        JobApi jobs = new JobApi(api, form.viewer(), form.raw("app"));
-        String action = form.text("action");
-        Mono<?> change = OF_FAILURES.contains(action)
-                ? Mono.defer(() -> form.isSet("id")
-                        ? change(jobs, action, form.text("id"), "a failed trigger")
-                        : changeAllFailures(jobs, action))
-                : Mono.error(new IllegalArgumentException("The form has no action (expected: retry or discard)."));
-        return change.<Object>thenReturn("/applications/" + Links.encode(jobs.app()))
-                .onErrorResume(error ->
-                        Mono.just(new Message("The failed triggers remain", String.valueOf(error.getMessage()))));
     }
 
     private Mono<Long> changeAllFailures(JobApi jobs, String action) {

@@ -28,9 +28,9 @@ record WorkReads(ApplicationApi api, Viewer viewer, String app) {
         return api.get(viewer, app, "/status");
     }
 
-    /** The name of the instance that has sent this status. An earlier release does not tell it. */
+    /** The name of the instance that has sent this status. */
     static String instanceOf(JsonNode status) {
-        return status.path("instance").asText("the instance that has answered");
+        return status.path("instance").asText();
     }
 
     List<String> warningsOf(JsonNode status) {

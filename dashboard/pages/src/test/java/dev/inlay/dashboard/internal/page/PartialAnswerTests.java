@@ -176,19 +176,6 @@ class PartialAnswerTests extends EmbeddedPages {
     }
 
     @Test
-    void theFormOfTheReleaseChangesOneFailedTriggerOrAll() {
-        assertThat(pageAfter("/failed-triggers", Map.of("action", "retry", "id", "m1")))
-                .isEqualTo("/applications/shop");
-        assertThat(pageAfter("/failed-triggers", Map.of("action", "discard"))).isEqualTo("/applications/shop");
-        assertThat(submit("/failed-triggers", Map.of("action", "delete")).body())
-                .contains("The failed triggers remain");
-
-        assertThat(requests)
-                .filteredOn(request -> !request.startsWith("GET"))
-                .containsExactly("POST /v1.0-alpha1/failed-triggers/m1", "DELETE /v1.0-alpha1/failed-triggers");
-    }
-
-    @Test
     void aListOfKeysIsBoundedAndSaysWhenItHasStopped() {
         respond(
                 "/keys",

@@ -54,7 +54,7 @@ public class MessageActivities {
         EventRaisedEvent.Builder signal =
                 EventRaisedEvent.parseFrom(Base64.getDecoder().decode(event)).toBuilder();
         signal.getInlayCallBuilder().setCallId(attempt.idempotencyKey());
-        // Earlier releases tell equal signals apart only by their times.
+        // Stored fingerprints of signals have this time, so a repeated attempt must derive the same one.
         Instant distinct = Instant.parse(time)
                 .plusNanos(Math.floorMod(attempt.idempotencyKey().hashCode(), 1_000_000));
         Mono<Void> sent = signals.of(block.engine().client(), id, signal.build())

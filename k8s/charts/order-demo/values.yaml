@@ -43,13 +43,6 @@ traces:
   # Where spans are sent in Zipkin's format: by default to the dashboard. Empty for none.
   endpoint: http://dapr-dashboard.dapr-system.svc.cluster.local:9411/api/v2/spans
 
-# Deprecated: use traces.endpoint.
-zipkin:
-  # If set, it has priority over traces.endpoint: true deploys Zipkin and sends the spans there, false sends none.
-  enabled: null
-  image: openzipkin/zipkin-slim:3
-  pullPolicy: IfNotPresent
-
 # Exposes the methods, the health and the metadata of order-service outside of the cluster.
 ingress:
   enabled: false

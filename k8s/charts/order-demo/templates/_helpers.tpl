@@ -3,7 +3,7 @@ port (whether other applications may call it), ingress (whether the Ingress rout
 {{- define "order-demo.service" -}}
 {{- $values := .root.Values -}}
 {{- $isSidecar := eq $values.runtime "sidecar" -}}
-{{- $traces := include "order-demo.tracesEndpoint" .root -}}
+{{- $traces := $values.traces.endpoint -}}
 apiVersion: apps/v1
 kind: Deployment
 metadata:
@@ -110,16 +110,6 @@ spec:
         configMap:
           name: {{ .name }}
       {{- end }}
-{{- end }}
-
-{{/* Where spans are sent. Empty for nowhere. With --reuse-values, Helm leaves out the values that the installed chart lacks. */}}
-{{- define "order-demo.tracesEndpoint" -}}
-{{- $zipkin := (.Values.zipkin | default dict).enabled }}
-{{- if kindIs "bool" $zipkin }}
-{{- ternary "http://zipkin:9411/api/v2/spans" "" $zipkin }}
-{{- else }}
-{{- (.Values.traces | default dict).endpoint | default "" }}
-{{- end }}
 {{- end }}
 
 {{/* The environment of a service whose runtime communicates through a sidecar. */}}

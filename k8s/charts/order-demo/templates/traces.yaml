@@ -1,5 +1,5 @@
-{{- $traces := include "order-demo.tracesEndpoint" . -}}
-{{- if and $traces (or (eq .Values.runtime "sidecar") (.Values.zipkin | default dict).enabled) -}}
+{{- $traces := .Values.traces.endpoint -}}
+{{- if and $traces (eq .Values.runtime "sidecar") -}}
 # Used by pods with the annotation dapr.io/config: traces.
 apiVersion: dapr.io/v1alpha1
 kind: Configuration

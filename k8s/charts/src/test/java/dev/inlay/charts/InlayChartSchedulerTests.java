@@ -121,4 +121,10 @@ class InlayChartSchedulerTests {
         assertThatThrownBy(() -> CHART.render("dapr_scheduler.database.url=jdbc:mysql://host/inlay"))
                 .hasMessageContaining("url");
     }
+
+    @Test
+    void daprsValueForPlacementInTheSchedulerIsRejectedWithTheCure() {
+        assertThatThrownBy(() -> CHART.render("global.scheduler.placement.enabled=true"))
+                .hasMessageContaining("so that the placement service does");
+    }
 }

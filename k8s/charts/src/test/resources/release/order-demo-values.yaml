@@ -24,10 +24,6 @@ redis:
   ephemeral: false
 traces:
   endpoint: http://dapr-dashboard.dapr-system.svc.cluster.local:9411/api/v2/spans
-zipkin:
-  enabled: null
-  image: openzipkin/zipkin-slim:3
-  pullPolicy: IfNotPresent
 ingress:
   enabled: false
   className: ""

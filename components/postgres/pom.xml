@@ -27,15 +27,6 @@
         </exclusion>
       </exclusions>
     </dependency>
-    <!-- No component uses these two. Releases have brought them, and applications may rely on that. -->
-    <dependency>
-      <groupId>org.postgresql</groupId>
-      <artifactId>r2dbc-postgresql</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>io.r2dbc</groupId>
-      <artifactId>r2dbc-pool</artifactId>
-    </dependency>
   </dependencies>
 
   <build>

@@ -48,7 +48,7 @@
       <groupId>dev.inlay</groupId>
       <artifactId>inlay-component-pluggable</artifactId>
     </dependency>
-    <!-- For inlay.cluster.store=postgresql. DriverImportFilter keeps its R2DBC driver from changing the application. -->
+    <!-- For inlay.cluster.store=postgresql. -->
     <dependency>
       <groupId>dev.inlay</groupId>
       <artifactId>inlay-component-postgres</artifactId>

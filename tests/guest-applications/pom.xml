@@ -111,7 +111,7 @@
           <groupId>dev.inlay</groupId>
           <artifactId>${guest.starter}</artifactId>
         </dependency>
-        <!-- As in the complete starter. With its R2DBC driver, Spring Boot would not create the DataSource of an application. -->
+        <!-- As in the complete starter. -->
         <dependency>
           <groupId>dev.inlay</groupId>
           <artifactId>inlay-component-postgres</artifactId>

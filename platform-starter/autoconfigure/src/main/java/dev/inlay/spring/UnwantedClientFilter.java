@@ -49,10 +49,6 @@ abstract class UnwantedClientFilter implements AutoConfigurationImportFilter, Be
         return matches;
     }
 
-    ClassLoader classes() {
-        return classes;
-    }
-
     boolean hasClass(String name) {
         return isPresent.test(name, classes);
     }

@@ -7,8 +7,6 @@ import dev.inlay.internal.sql.ApplicationDatabase;
 import dev.inlay.internal.sql.ConnectionSource;
 import dev.inlay.internal.sql.SqlProduct;
 import dev.inlay.spring.internal.datasource.DataSourceBeans;
-import io.r2dbc.spi.ConnectionFactoryOptions;
-import io.r2dbc.spi.Option;
 import java.lang.reflect.Method;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -137,8 +135,19 @@ final class ApplicationPostgres implements ApplicationDatabase {
     }
 
     private @Nullable String ofR2dbc() {
-        ConnectionFactoryOptions options = r2dbcOptions();
-        return options == null ? null : R2dbcUrl.connectionString(options);
+        if (r2dbc != null) {
+            return R2dbcUrl.ofOptions(call(r2dbc, "getConnectionFactoryOptions"));
+        }
+        String url = property("spring.r2dbc.url");
+        // Without R2DBC, Spring Boot ignores the property, too.
+        if (url == null || !ClassUtils.isPresent("io.r2dbc.spi.ConnectionFactory", getClass().getClassLoader())) {
+            return null;
+        }
+        Map<String, String> defaults = new LinkedHashMap<>();
+        PostgresUrl.put(defaults, "user", property("spring.r2dbc.username"));
+        PostgresUrl.put(defaults, "password", property("spring.r2dbc.password"));
+        PostgresUrl.put(defaults, "database", property("spring.r2dbc.name"));
+        return R2dbcUrl.ofProperties(url, defaults, map("spring.r2dbc.properties"));
     }
 
     private Map<String, String> jdbcProperties() {
@@ -155,26 +164,6 @@ final class ApplicationPostgres implements ApplicationDatabase {
         }
         String value = property("spring.datasource.hikari." + ofHikari);
         return value == null ? property("spring.datasource." + name) : value;
-    }
-
-    private @Nullable ConnectionFactoryOptions r2dbcOptions() {
-        if (r2dbc != null) {
-            return (ConnectionFactoryOptions) call(r2dbc, "getConnectionFactoryOptions");
-        }
-        String url = property("spring.r2dbc.url");
-        if (url == null) {
-            return null;
-        }
-        // As in Spring Boot, the login and the database of the URL come first.
-        Map<String, String> others = new LinkedHashMap<>();
-        PostgresUrl.put(others, "user", property("spring.r2dbc.username"));
-        PostgresUrl.put(others, "password", property("spring.r2dbc.password"));
-        PostgresUrl.put(others, "database", property("spring.r2dbc.name"));
-        ConnectionFactoryOptions.Builder builder = ConnectionFactoryOptions.builder();
-        others.forEach((name, value) -> builder.option(Option.valueOf(name), value));
-        builder.from(ConnectionFactoryOptions.parse(url));
-        map("spring.r2dbc.properties").forEach((name, value) -> builder.option(Option.valueOf(name), value));
-        return builder.build();
     }
 
     private @Nullable String property(String name) {

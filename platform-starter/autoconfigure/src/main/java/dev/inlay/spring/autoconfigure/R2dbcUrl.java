@@ -10,12 +10,25 @@ import java.util.Map;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
-/** Translates the options of R2DBC to a connection string of libpq. */
+/** Translates the options of R2DBC to a connection string of libpq. Its callers need no type of R2DBC, which is optional. */
 final class R2dbcUrl {
     private R2dbcUrl() {}
 
     /** Null for another database. */
-    static @Nullable String connectionString(ConnectionFactoryOptions options) {
+    static @Nullable String ofOptions(@Nullable Object options) {
+        return options == null ? null : connectionString((ConnectionFactoryOptions) options);
+    }
+
+    /** As in Spring Boot, the URL overrides the defaults, and the properties override the URL. Null for another database. */
+    static @Nullable String ofProperties(String url, Map<String, String> defaults, Map<String, String> properties) {
+        ConnectionFactoryOptions.Builder builder = ConnectionFactoryOptions.builder();
+        defaults.forEach((name, value) -> builder.option(Option.valueOf(name), value));
+        builder.from(ConnectionFactoryOptions.parse(url));
+        properties.forEach((name, value) -> builder.option(Option.valueOf(name), value));
+        return connectionString(builder.build());
+    }
+
+    private static @Nullable String connectionString(ConnectionFactoryOptions options) {
         Map<String, String> settings = new HashMap<>();
         for (List<String> names :
                 List.of(PostgresUrl.settingNames(), List.of("driver", "protocol", "host", "port", "ssl"))) {

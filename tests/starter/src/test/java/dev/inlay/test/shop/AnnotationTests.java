@@ -134,8 +134,6 @@ class AnnotationTests {
                 .filteredOn(
                         name -> !name.matches(
                                 ".*Inlay(Api|Endpoint|Health|Kubernetes|LostConnection|Management|Serving|Shutdown|WebServer)AutoConfiguration"))
-                // They stand in for Spring Boot's R2DBC, which is for the slice to choose.
-                .filteredOn(name -> !name.startsWith("dev.inlay.spring.internal.r2dbc."))
                 .isNotEmpty()
                 .isSubsetOf(
                         ImportCandidates.load(AutoConfigureInlay.class, classes).getCandidates());

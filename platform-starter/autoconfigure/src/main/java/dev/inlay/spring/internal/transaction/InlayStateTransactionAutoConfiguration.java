@@ -3,7 +3,6 @@ package dev.inlay.spring.internal.transaction;
 import dev.inlay.InlayRuntime;
 import dev.inlay.spring.autoconfigure.InlayAutoConfiguration;
 import dev.inlay.spring.autoconfigure.InlayOutboxAutoConfiguration;
-import dev.inlay.spring.internal.r2dbc.InlayLazyR2dbcAutoConfiguration;
 import dev.inlay.spring.outbox.JdbcDatabases;
 import dev.inlay.spring.outbox.R2dbcDatabase;
 import dev.inlay.state.StateClient;
@@ -12,8 +11,8 @@ import dev.inlay.time.TimeSource;
 import io.r2dbc.spi.ConnectionFactory;
 import java.util.stream.Stream;
 import org.springframework.beans.factory.BeanFactoryUtils;
+import org.springframework.beans.factory.ListableBeanFactory;
 import org.springframework.beans.factory.ObjectProvider;
-import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnBooleanProperty;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;
@@ -67,7 +66,7 @@ public class InlayStateTransactionAutoConfiguration {
 
         /** Unlike the outbox, this needs no primary {@link ConnectionFactory}. */
         @Bean
-        CallerTransactions.Databases inlayR2dbcTransactions(ConfigurableListableBeanFactory beans) {
+        CallerTransactions.Databases inlayR2dbcTransactions(ListableBeanFactory beans) {
             return () -> Stream.concat(
                             all(beans, ConnectionFactory.class),
                             all(beans, R2dbcTransactionManager.class)
@@ -76,9 +75,8 @@ public class InlayStateTransactionAutoConfiguration {
                     .map(connections -> R2dbcTransaction.source(new R2dbcDatabase(connections, TimeSource.system())));
         }
 
-        private static <T> Stream<T> all(ConfigurableListableBeanFactory beans, Class<T> type) {
+        private static <T> Stream<T> all(ListableBeanFactory beans, Class<T> type) {
             return Stream.of(BeanFactoryUtils.beanNamesForTypeIncludingAncestors(beans, type))
-                    .filter(name -> !InlayLazyR2dbcAutoConfiguration.isOffered(beans, name))
                     .map(name -> beans.getBean(name, type));
         }
     }

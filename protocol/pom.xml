@@ -12,7 +12,7 @@
   <description>Messages and stubs of the API, and of the protocols between instances and with the control plane</description>
 
   <properties>
-    <internal.protocols>${project.build.directory}/internal-protocols</internal.protocols>
+    <api.protocols>${project.build.directory}/api-protocols</api.protocols>
   </properties>
 
   <!-- The POM of a library decides what Spring Boot 3.5 gets: decision 0002. -->
@@ -37,9 +37,10 @@
 
   <dependencies>
     <dependency>
-      <!-- For the released classes that refer to it. Declare it nowhere else: Maven must find the version of Dapr's SDK nearer. -->
+      <!-- Only the build needs it, for its .proto files. -->
       <groupId>io.dapr</groupId>
       <artifactId>dapr-sdk-autogen</artifactId>
+      <scope>provided</scope>
     </dependency>
     <dependency>
       <groupId>io.grpc</groupId>
@@ -62,21 +63,18 @@
         <artifactId>maven-antrun-plugin</artifactId>
         <executions>
           <execution>
-            <!-- Inlay uses classes of its own for Dapr's API, and for each protocol that refers to it: decision 0029. -->
-            <id>internal-protocols</id>
+            <!-- Inlay uses classes of its own for Dapr's API: decision 0029. -->
+            <id>api-protocols</id>
             <phase>initialize</phase>
             <goals>
               <goal>run</goal>
             </goals>
             <configuration>
               <target>
-                <copy todir="${internal.protocols}" encoding="UTF-8" overwrite="true">
+                <copy todir="${api.protocols}" encoding="UTF-8" overwrite="true">
                   <zipfileset src="${io.dapr:dapr-sdk-autogen:jar}" includes="dapr/**/*.proto"/>
-                  <fileset dir="${project.basedir}/src/main/proto" includes="dapr/proto/internals/**,dapr/proto/scheduler/**"/>
                   <filterchain>
                     <replacestring from='"io.dapr.v1"' to='"dev.inlay.protocol.internal.api"'/>
-                    <replacestring from='"dev.inlay.protocol.internals.v1"' to='"dev.inlay.protocol.internal.peer"'/>
-                    <replacestring from='"dev.inlay.protocol.scheduler.v1"' to='"dev.inlay.protocol.internal.scheduler"'/>
                     <!-- Fields of Dapr 1.19 that change what a request means. Once dapr-sdk-autogen has them, protoc reports duplicates. -->
                     <tokenfilter>
                       <replaceregex pattern="^message (Get|Terminate|Pause|Resume|Purge)WorkflowRequest \{" replace="\0 optional string app_id = 3;"/>
@@ -103,22 +101,10 @@
           <execution>
             <id>default</id>
             <configuration>
-              <!-- These classes refer to those of dapr-sdk-autogen; their .proto is here to be imported only. -->
-              <importPaths>
-                <importPath>${project.basedir}/src/main/proto-import</importPath>
-              </importPaths>
-            </configuration>
-          </execution>
-          <execution>
-            <id>internal</id>
-            <goals>
-              <goal>generate</goal>
-            </goals>
-            <configuration>
               <sourceDirectories>
-                <sourceDirectory>${internal.protocols}</sourceDirectory>
+                <sourceDirectory>${project.basedir}/src/main/proto</sourceDirectory>
+                <sourceDirectory>${api.protocols}</sourceDirectory>
               </sourceDirectories>
-              <outputDirectory>${project.build.directory}/generated-sources/internal</outputDirectory>
               <!-- The files in dapr-sdk-autogen have the same names as the copies. -->
               <ignoreProjectDependencies>true</ignoreProjectDependencies>
               <importDependencies>

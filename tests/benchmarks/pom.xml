@@ -56,6 +56,10 @@
       <groupId>io.dapr</groupId>
       <artifactId>dapr-sdk-workflows</artifactId>
     </dependency>
+    <dependency>
+      <groupId>io.dapr</groupId>
+      <artifactId>dapr-sdk-autogen</artifactId>
+    </dependency>
     <!-- Without its libraries, which only its own JVM gets: see the profile bench. -->
     <dependency>
       <groupId>dev.dbos</groupId>

@@ -28,6 +28,12 @@
       <scope>test</scope>
     </dependency>
     <dependency>
+      <!-- An independent client of the API. -->
+      <groupId>io.dapr</groupId>
+      <artifactId>dapr-sdk-autogen</artifactId>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
       <!-- For spring.r2dbc.url. -->
       <groupId>io.r2dbc</groupId>
       <artifactId>r2dbc-spi</artifactId>

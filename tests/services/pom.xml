@@ -93,6 +93,12 @@
       <scope>test</scope>
     </dependency>
     <dependency>
+      <!-- An independent client of the API. -->
+      <groupId>io.dapr</groupId>
+      <artifactId>dapr-sdk-autogen</artifactId>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
       <groupId>dev.inlay</groupId>
       <artifactId>inlay-format-tests</artifactId>
       <version>${project.version}</version>

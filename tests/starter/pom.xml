@@ -78,6 +78,12 @@
       <scope>test</scope>
     </dependency>
     <dependency>
+      <!-- An independent client of the API. -->
+      <groupId>io.dapr</groupId>
+      <artifactId>dapr-sdk-autogen</artifactId>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
       <groupId>dev.inlay</groupId>
       <artifactId>inlay-spring-boot-test</artifactId>
       <scope>test</scope>

@@ -58,13 +58,11 @@ class LibraryVersionsTests {
     }
 
     @Test
-    void aFailedStartNamesAnOldProtobufAndMessagesOfAnotherSdk() throws IOException {
+    void aFailedStartNamesAnOldProtobuf() throws IOException {
         use("3.21.12", "protobuf-java");
-        use("1.16.1", "dapr-sdk");
 
         assertThat(failureReport())
-                .contains("com.google.protobuf:protobuf-java:3.21.12", "Inlay needs protobuf 3.25.0 or later")
-                .contains("io.dapr:dapr-sdk:1.16.1", "Dapr's SDK needs its own io.dapr:dapr-sdk-autogen");
+                .contains("com.google.protobuf:protobuf-java:3.21.12", "Inlay needs protobuf 3.25.0 or later");
     }
 
     private void assertEverythingWorks() {

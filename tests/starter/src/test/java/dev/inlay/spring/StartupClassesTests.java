@@ -149,7 +149,7 @@ class StartupClassesTests {
         String classPath = Application.libraries("complete");
 
         assertThat(classPath)
-                .containsSubsequence(File.separator + artifact + "-", File.separator + "dapr-sdk-autogen-");
+                .containsSubsequence(File.separator + artifact + "-", File.separator + "grpc-protobuf-");
     }
 
     /** The JVM's log of the classes that a start has loaded and verified. */

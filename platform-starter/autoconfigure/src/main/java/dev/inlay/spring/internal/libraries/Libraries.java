@@ -18,8 +18,6 @@ final class Libraries {
     private static final String GRPC_CORE = "io.grpc:grpc-core";
     private static final String GRPC_NETTY = "io.grpc:grpc-netty";
     private static final String PROTOBUF = "com.google.protobuf:protobuf-java";
-    private static final String SDK = "io.dapr:dapr-sdk";
-    private static final String SDK_MESSAGES = "io.dapr:dapr-sdk-autogen";
 
     /** Each artifact with one of its classes. */
     private static final String[][] ARTIFACTS = {
@@ -34,8 +32,7 @@ final class Libraries {
         {"io.netty:netty-codec-http2", "io/netty/handler/codec/http2/Http2Connection"},
         {PROTOBUF, "com/google/protobuf/Message"},
         {"com.google.protobuf:protobuf-java-util", "com/google/protobuf/util/JsonFormat"},
-        {SDK, "io/dapr/client/DaprClient"},
-        {SDK_MESSAGES, "io/dapr/v1/DaprGrpc"}
+        {"io.dapr:dapr-sdk", "io/dapr/client/DaprClient"}
     };
 
     /** The last jar in the URL of a class, which may be inside an executable jar: its artifact and its version. */
@@ -77,10 +74,6 @@ final class Libraries {
         if (protobuf != null && line(protobuf) < line(OLDEST_PROTOBUF)) {
             cures.add("Inlay needs protobuf " + OLDEST_PROTOBUF + " or later: import such a version of"
                     + " com.google.protobuf:protobuf-bom in dependencyManagement, before other BOMs.");
-        }
-        if (differ(SDK, SDK_MESSAGES)) {
-            cures.add("Dapr's SDK needs its own " + SDK_MESSAGES + ": exclude that artifact from Inlay's libraries,"
-                    + " which work without it.");
         }
         return cures;
     }

@@ -7,7 +7,7 @@ import org.springframework.boot.diagnostics.AbstractFailureAnalyzer;
 import org.springframework.boot.diagnostics.FailureAnalysis;
 import org.springframework.core.Ordered;
 
-/** Analyzes a missing class or method of gRPC, protobuf or the messages of Dapr's SDK. */
+/** Analyzes a missing class or method of gRPC or protobuf. */
 final class LibraryFailureAnalyzer extends AbstractFailureAnalyzer<LinkageError> implements Ordered {
 
     private static final String GENERAL_CURE = "Import one version of io.grpc:grpc-bom (1.69 or later) and of"
@@ -38,7 +38,7 @@ final class LibraryFailureAnalyzer extends AbstractFailureAnalyzer<LinkageError>
 
     private static boolean concernsTheLibraries(LinkageError error) {
         String text = (error.getMessage() + " " + origin(error)).replace('/', '.');
-        return Stream.of("io.grpc.", "com.google.protobuf.", "io.dapr.v1.").anyMatch(text::contains);
+        return Stream.of("io.grpc.", "com.google.protobuf.").anyMatch(text::contains);
     }
 
     /** The first frame outside the JDK, whose class loaders come before the code that needs a class. */

@@ -1,4 +1,4 @@
-/** Names conflicts between the versions of gRPC, protobuf and Dapr's SDK that the build of an application has chosen. */
+/** Names conflicts between the versions of gRPC and protobuf that the build of an application has chosen. */
 @NullMarked
 package dev.inlay.spring.internal.libraries;
 

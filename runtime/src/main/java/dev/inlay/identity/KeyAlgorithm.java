@@ -39,7 +39,7 @@ public enum KeyAlgorithm {
         } catch (GeneralSecurityException e) {
             throw new IllegalStateException(
                     "this JVM cannot generate keys with the algorithm " + algorithm
-                            + " (expected: a JDK 17 with its own providers)",
+                            + " (expected: a JDK with its own providers)",
                     e);
         }
     }

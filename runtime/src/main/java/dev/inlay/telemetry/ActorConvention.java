@@ -9,7 +9,7 @@ import io.micrometer.observation.Observation;
 import io.micrometer.observation.ObservationConvention;
 
 /** Names and keys for calls of actors. */
-abstract class ActorConvention<C extends Observation.Context> implements ObservationConvention<C> {
+abstract class ActorConvention<C extends Observation.Context & ActorCallContext> implements ObservationConvention<C> {
 
     private static final int MAX_TYPES = 200;
     private static final KeyValue SERVICE = ActorSpanKeys.SERVICE.withValue("ServiceInvocation");
@@ -29,11 +29,6 @@ abstract class ActorConvention<C extends Observation.Context> implements Observa
         public String getName() {
             return InlayObservation.ACTOR_CLIENT.getName();
         }
-
-        @Override
-        ActorCallContext call(ActorClientObservationContext context) {
-            return context;
-        }
     }
 
     /** For callees. */
@@ -48,25 +43,15 @@ abstract class ActorConvention<C extends Observation.Context> implements Observa
         public String getName() {
             return InlayObservation.ACTOR_SERVER.getName();
         }
-
-        @Override
-        ActorCallContext call(ActorServerObservationContext context) {
-            return context;
-        }
     }
 
-    /** A second bound of the type parameter would do, but before Java 23 its casts are slow if several threads make them. */
-    abstract ActorCallContext call(C context);
-
     @Override
-    public String getContextualName(C context) {
-        ActorCallContext call = call(context);
+    public String getContextualName(C call) {
         return "CallActor/" + call.actorType() + "/" + call.request().method();
     }
 
     @Override
-    public KeyValues getLowCardinalityKeyValues(C context) {
-        ActorCallContext call = call(context);
+    public KeyValues getLowCardinalityKeyValues(C call) {
         InvokeResponse response = call.response();
         return KeyValues.of(
                 ActorKeys.TYPE.withValue(types.of(call.actorType())),
@@ -74,7 +59,7 @@ abstract class ActorConvention<C extends Observation.Context> implements Observa
     }
 
     @Override
-    public KeyValues getHighCardinalityKeyValues(C context) {
-        return KeyValues.of(SERVICE, ActorSpanKeys.ACTOR.withValue(call(context).actorName()));
+    public KeyValues getHighCardinalityKeyValues(C call) {
+        return KeyValues.of(SERVICE, ActorSpanKeys.ACTOR.withValue(call.actorName()));
     }
 }

@@ -71,9 +71,7 @@ public final class PortForwarder implements AutoCloseable {
     }
 
     private static void start(Runnable task) {
-        Thread thread = new Thread(task, "port-forwarder");
-        thread.setDaemon(true);
-        thread.start();
+        Thread.ofVirtual().name("port-forwarder").start(task);
     }
 
     @Override

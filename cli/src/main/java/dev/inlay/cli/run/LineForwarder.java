@@ -19,19 +19,16 @@ final class LineForwarder {
     /** Starts to read. The future completes when the process has closed its output. */
     static CompletableFuture<Void> start(String threadName, InputStream input, Consumer<String> consumer) {
         CompletableFuture<Void> finished = new CompletableFuture<>();
-        Thread thread = new Thread(
-                () -> {
-                    try (Reader reader = new InputStreamReader(input, StandardCharsets.UTF_8)) {
-                        forward(reader, consumer);
-                    } catch (IOException e) {
-                        // The pipe breaks if the process is killed. Its exit code reports that.
-                    } finally {
-                        finished.complete(null);
-                    }
-                },
-                threadName);
-        thread.setDaemon(true);
-        thread.start();
+        // A read from a pipe would occupy the carrier of a virtual thread.
+        Thread.ofPlatform().name(threadName).daemon().start(() -> {
+            try (Reader reader = new InputStreamReader(input, StandardCharsets.UTF_8)) {
+                forward(reader, consumer);
+            } catch (IOException e) {
+                // The pipe breaks if the process is killed. Its exit code reports that.
+            } finally {
+                finished.complete(null);
+            }
+        });
         return finished;
     }
 

@@ -12,11 +12,8 @@ final class RequestReader implements AutoCloseable {
 
     private static final long INTERVAL_MILLIS = 300;
 
-    private final ScheduledExecutorService thread = Executors.newSingleThreadScheduledExecutor(task -> {
-        Thread reader = new Thread(task, "requests");
-        reader.setDaemon(true);
-        return reader;
-    });
+    private final ScheduledExecutorService thread = Executors.newSingleThreadScheduledExecutor(
+            Thread.ofPlatform().name("requests").daemon().factory());
 
     private RequestReader() {}
 

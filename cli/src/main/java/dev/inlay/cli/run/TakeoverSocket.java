@@ -56,20 +56,16 @@ final class TakeoverSocket implements AutoCloseable {
     void serve(Runnable stopSidecar, Map<String, String> variables) {
         Properties response = new Properties();
         response.putAll(variables);
-        Thread thread = new Thread(
-                () -> {
-                    while (server.isOpen()) {
-                        try (SocketChannel starter = server.accept()) {
-                            stopSidecar.run();
-                            response.store(Channels.newOutputStream(starter), null);
-                        } catch (IOException e) {
-                            // The application has exited.
-                        }
-                    }
-                },
-                "takeover");
-        thread.setDaemon(true);
-        thread.start();
+        Thread.ofPlatform().name("takeover").daemon().start(() -> {
+            while (server.isOpen()) {
+                try (SocketChannel starter = server.accept()) {
+                    stopSidecar.run();
+                    response.store(Channels.newOutputStream(starter), null);
+                } catch (IOException e) {
+                    // The application has exited.
+                }
+            }
+        });
     }
 
     @Override

@@ -30,7 +30,7 @@ final class Parallel {
      */
     static <T, R> void forEach(List<T> items, Request<T, R> request, Consumer<R> results, BooleanSupplier isWanted)
             throws FailedRequestException {
-        ExecutorService threads = Executors.newFixedThreadPool(CONCURRENCY);
+        ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor();
         try {
             Deque<Future<R>> running = new ArrayDeque<>();
             Iterator<T> rest = items.iterator();

@@ -30,7 +30,7 @@ public final class DetachedThreads {
         return work -> {
             Thread thread = threads.newThread(work);
             thread.setDaemon(true);
-            // From Java 21 such a thread has the system class loader, which knows no class of an executable jar.
+            // Such a thread has the system class loader, which knows no class of an executable jar.
             thread.setContextClassLoader(loader);
             return thread;
         };

@@ -33,7 +33,7 @@ public final class AzureHttp implements HttpClient {
     /** The JDK sets these, and refuses a request that has them. */
     private static final Set<String> OWN_HEADERS = Set.of("connection", "content-length", "expect", "host", "upgrade");
 
-    /** One for the process, because Java 17 cannot close it. Its threads are daemons. */
+    /** One for the process, so that all components share its connections. Its threads are daemons. */
     private static final AzureHttp SHARED = new AzureHttp(Duration.ofSeconds(60));
 
     private final java.net.http.HttpClient jdk = java.net.http.HttpClient.newBuilder()

@@ -1,6 +1,5 @@
 package dev.inlay.component.mongodb;
 
-import com.fasterxml.jackson.core.io.NumberOutput;
 import dev.inlay.codec.JsonText;
 import java.io.ByteArrayOutputStream;
 import java.math.BigDecimal;
@@ -82,8 +81,7 @@ final class BsonToJson {
         if (!Double.isFinite(value)) {
             throw withoutJson(value);
         }
-        // The shortest digits, which Double.toString gives only from Java 19 on.
-        BigDecimal digits = new BigDecimal(NumberOutput.toString(value, true)).stripTrailingZeros();
+        BigDecimal digits = BigDecimal.valueOf(value).stripTrailingZeros();
         double size = Math.abs(value);
         return size == 0 || (size >= 1e-6 && size < 1e21)
                 ? digits.toPlainString()

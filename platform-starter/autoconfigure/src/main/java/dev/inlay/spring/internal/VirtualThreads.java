@@ -1,9 +1,9 @@
 package dev.inlay.spring.internal;
 
+import dev.inlay.time.internal.DetachedThreads;
 import java.util.concurrent.Executor;
 import java.util.concurrent.ThreadFactory;
 import java.util.function.IntFunction;
-import org.springframework.boot.system.JavaVersion;
 import org.springframework.core.env.Environment;
 import reactor.core.scheduler.Scheduler;
 import reactor.core.scheduler.Schedulers;
@@ -20,8 +20,7 @@ public final class VirtualThreads {
     private VirtualThreads() {}
 
     public static boolean areEnabled(Environment environment) {
-        return environment.getProperty("spring.threads.virtual.enabled", Boolean.class, false)
-                && JavaVersion.getJavaVersion().isEqualOrNewerThan(JavaVersion.TWENTY_ONE);
+        return environment.getProperty("spring.threads.virtual.enabled", Boolean.class, false);
     }
 
     /** @param pool gets its maximum size; only used if the application has no virtual threads */
@@ -29,23 +28,12 @@ public final class VirtualThreads {
         return areEnabled(environment) ? Schedulers.fromExecutor(executor(name)) : pool.apply(MAX_POOL_SIZE);
     }
 
-    /** Starts a virtual thread for each task. Like {@link DetachedThreads} and unlike Spring's, it inherits no thread-local value. Needs Java 21. */
+    /** Starts a virtual thread for each task. Like {@link DetachedThreads} and unlike Spring's, it inherits no thread-local value. */
     public static Executor executor(String name) {
-        ThreadFactory threads;
-        try {
-            Class<?> type = Class.forName("java.lang.Thread$Builder");
-            Object builder = Thread.class.getMethod("ofVirtual").invoke(null);
-            type.getMethod("name", String.class, long.class).invoke(builder, name + "-", 0L);
-            type.getMethod("inheritInheritableThreadLocals", boolean.class).invoke(builder, false);
-            threads = (ThreadFactory) type.getMethod("factory").invoke(builder);
-        } catch (ReflectiveOperationException e) {
-            throw new IllegalStateException("this JVM has no virtual threads", e);
-        }
-        ClassLoader loader = Thread.currentThread().getContextClassLoader();
-        return task -> {
-            Thread thread = threads.newThread(task);
-            thread.setContextClassLoader(loader);
-            thread.start();
-        };
+        ThreadFactory threads = DetachedThreads.daemons(Thread.ofVirtual()
+                .name(name + "-", 0)
+                .inheritInheritableThreadLocals(false)
+                .factory());
+        return task -> threads.newThread(task).start();
     }
 }

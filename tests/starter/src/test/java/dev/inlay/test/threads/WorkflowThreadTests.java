@@ -34,7 +34,7 @@ import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.annotation.Configuration;
 import reactor.core.publisher.Flux;
 
-/** Timeouts, blocked code and traces. The threads are virtual ones from Java 21. */
+/** Timeouts, blocked code and traces. The threads are virtual ones. */
 @Timeout(120)
 class WorkflowThreadTests {
 

@@ -4,10 +4,7 @@ import java.io.PrintWriter;
 import java.util.Locale;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Runs a callback before each operation that may commit the response. The methods bypass the lock of the superclass, which would pin a
- * virtual thread during a blocking write on Java 21.
- */
+/** Runs a callback before each operation that may commit the response. */
 final class ObservedWriter extends PrintWriter {
 
     private final PrintWriter writer;
@@ -42,51 +39,6 @@ final class ObservedWriter extends PrintWriter {
     @Override
     public void println() {
         observed().println();
-    }
-
-    @Override
-    public void println(@Nullable String text) {
-        observed().println(text);
-    }
-
-    @Override
-    public void println(boolean value) {
-        observed().println(value);
-    }
-
-    @Override
-    public void println(char value) {
-        observed().println(value);
-    }
-
-    @Override
-    public void println(int value) {
-        observed().println(value);
-    }
-
-    @Override
-    public void println(long value) {
-        observed().println(value);
-    }
-
-    @Override
-    public void println(float value) {
-        observed().println(value);
-    }
-
-    @Override
-    public void println(double value) {
-        observed().println(value);
-    }
-
-    @Override
-    public void println(char[] value) {
-        observed().println(value);
-    }
-
-    @Override
-    public void println(@Nullable Object value) {
-        observed().println(value);
     }
 
     /** Jetty formats with the locale of the response, unlike the superclass. */

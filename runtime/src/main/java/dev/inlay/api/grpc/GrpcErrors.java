@@ -88,30 +88,32 @@ final class GrpcErrors {
     }
 
     private static Message message(ErrorDetail detail, boolean includesMetadata) {
-        if (detail instanceof ErrorDetail.Info info) {
-            ErrorInfo.Builder message =
-                    ErrorInfo.newBuilder().setReason(info.reason()).setDomain(info.domain());
-            Map<String, String> metadata = info.metadata();
-            return metadata == null || !includesMetadata
-                    ? message.build()
-                    : message.putAllMetadata(metadata).build();
-        } else if (detail instanceof ErrorDetail.Resource resource) {
-            return ResourceInfo.newBuilder()
-                    .setResourceType(resource.type())
-                    .setResourceName(resource.name())
-                    .setOwner(resource.owner())
-                    .setDescription(resource.description())
-                    .build();
-        } else if (detail instanceof ErrorDetail.Help help) {
-            return Help.newBuilder()
-                    .addLinks(Help.Link.newBuilder().setUrl(help.url()).setDescription(help.description()))
-                    .build();
-        }
-        ErrorDetail.BadField field = (ErrorDetail.BadField) detail;
-        return BadRequest.newBuilder()
-                .addFieldViolations(BadRequest.FieldViolation.newBuilder()
-                        .setField(field.field())
-                        .setDescription(field.description()))
-                .build();
+        return switch (detail) {
+            case ErrorDetail.Info info -> {
+                ErrorInfo.Builder message =
+                        ErrorInfo.newBuilder().setReason(info.reason()).setDomain(info.domain());
+                Map<String, String> metadata = info.metadata();
+                yield metadata == null || !includesMetadata
+                        ? message.build()
+                        : message.putAllMetadata(metadata).build();
+            }
+            case ErrorDetail.Resource resource ->
+                ResourceInfo.newBuilder()
+                        .setResourceType(resource.type())
+                        .setResourceName(resource.name())
+                        .setOwner(resource.owner())
+                        .setDescription(resource.description())
+                        .build();
+            case ErrorDetail.Help help ->
+                Help.newBuilder()
+                        .addLinks(Help.Link.newBuilder().setUrl(help.url()).setDescription(help.description()))
+                        .build();
+            case ErrorDetail.BadField field ->
+                BadRequest.newBuilder()
+                        .addFieldViolations(BadRequest.FieldViolation.newBuilder()
+                                .setField(field.field())
+                                .setDescription(field.description()))
+                        .build();
+        };
     }
 }

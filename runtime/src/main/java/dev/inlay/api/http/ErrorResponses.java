@@ -79,34 +79,39 @@ final class ErrorResponses {
 
     private static void write(JsonGenerator json, ErrorDetail detail) throws IOException {
         json.writeStartObject();
-        if (detail instanceof ErrorDetail.Info info) {
-            json.writeStringField("@type", TYPE_PREFIX + "ErrorInfo");
-            json.writeStringField("domain", info.domain());
-            json.writeFieldName("metadata");
-            Json.writeStrings(json, info.metadata());
-            json.writeStringField("reason", info.reason());
-        } else if (detail instanceof ErrorDetail.Resource resource) {
-            json.writeStringField("@type", TYPE_PREFIX + "ResourceInfo");
-            json.writeStringField("description", resource.description());
-            json.writeStringField("owner", resource.owner());
-            json.writeStringField("resource_name", resource.name());
-            json.writeStringField("resource_type", resource.type());
-        } else if (detail instanceof ErrorDetail.BadField field) {
-            json.writeStringField("@type", TYPE_PREFIX + "BadRequest");
-            json.writeArrayFieldStart("field_violations");
-            json.writeStartObject();
-            json.writeStringField("field", field.field());
-            json.writeStringField("description", goErrorText(field.description()));
-            json.writeEndObject();
-            json.writeEndArray();
-        } else if (detail instanceof ErrorDetail.Help help) {
-            json.writeStringField("@type", TYPE_PREFIX + "Help");
-            json.writeArrayFieldStart("links");
-            json.writeStartObject();
-            json.writeStringField("description", help.description());
-            json.writeStringField("url", help.url());
-            json.writeEndObject();
-            json.writeEndArray();
+        switch (detail) {
+            case ErrorDetail.Info info -> {
+                json.writeStringField("@type", TYPE_PREFIX + "ErrorInfo");
+                json.writeStringField("domain", info.domain());
+                json.writeFieldName("metadata");
+                Json.writeStrings(json, info.metadata());
+                json.writeStringField("reason", info.reason());
+            }
+            case ErrorDetail.Resource resource -> {
+                json.writeStringField("@type", TYPE_PREFIX + "ResourceInfo");
+                json.writeStringField("description", resource.description());
+                json.writeStringField("owner", resource.owner());
+                json.writeStringField("resource_name", resource.name());
+                json.writeStringField("resource_type", resource.type());
+            }
+            case ErrorDetail.BadField field -> {
+                json.writeStringField("@type", TYPE_PREFIX + "BadRequest");
+                json.writeArrayFieldStart("field_violations");
+                json.writeStartObject();
+                json.writeStringField("field", field.field());
+                json.writeStringField("description", goErrorText(field.description()));
+                json.writeEndObject();
+                json.writeEndArray();
+            }
+            case ErrorDetail.Help help -> {
+                json.writeStringField("@type", TYPE_PREFIX + "Help");
+                json.writeArrayFieldStart("links");
+                json.writeStartObject();
+                json.writeStringField("description", help.description());
+                json.writeStringField("url", help.url());
+                json.writeEndObject();
+                json.writeEndArray();
+            }
         }
         json.writeEndObject();
     }

@@ -135,13 +135,13 @@ final class ShapeComparison {
     }
 
     private static String nameOf(Shape shape) {
-        if (shape instanceof Shape.Scalar scalar) {
-            return scalar.type();
-        } else if (shape instanceof Shape.Constants) {
-            return "enum";
-        } else if (shape instanceof Shape.Choice choice) {
-            return "subtype named in '" + choice.property() + "'";
-        }
-        return shape instanceof Shape.ListOf ? "list" : shape instanceof Shape.MapOf ? MAP : "object";
+        return switch (shape) {
+            case Shape.Scalar scalar -> scalar.type();
+            case Shape.Constants _ -> "enum";
+            case Shape.Choice choice -> "subtype named in '" + choice.property() + "'";
+            case Shape.ListOf _ -> "list";
+            case Shape.MapOf _ -> MAP;
+            case Shape.Fields _, Shape.Any _ -> "object";
+        };
     }
 }

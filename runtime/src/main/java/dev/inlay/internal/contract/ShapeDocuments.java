@@ -51,25 +51,29 @@ final class ShapeDocuments {
 
     private static Object write(Shape shape) {
         Map<String, Object> document = new LinkedHashMap<>();
-        if (shape instanceof Shape.Scalar scalar) {
-            return scalar.type();
-        } else if (shape instanceof Shape.Fields fields) {
-            return writeFields(fields, FIELDS);
-        } else if (shape instanceof Shape.Constants constants) {
-            document.put(ENUM, List.copyOf(new TreeSet<>(constants.aliases().keySet())));
-            putAliases(document, constants.aliases());
-        } else if (shape instanceof Shape.ListOf list) {
-            document.put(LIST, write(list.element()));
-        } else if (shape instanceof Shape.MapOf map) {
-            document.put(KEYS, write(map.key()));
-            document.put(MAP, write(map.value()));
-        } else if (shape instanceof Shape.Choice choice) {
-            Map<String, Object> subtypes = new TreeMap<>();
-            choice.subtypes().forEach((name, subtype) -> subtypes.put(name, write(subtype)));
-            document.put(PROPERTY, choice.property());
-            document.put(SUBTYPES, subtypes);
-        }
-        return document.isEmpty() ? ANY : document;
+        return switch (shape) {
+            case Shape.Any _ -> ANY;
+            case Shape.Scalar scalar -> scalar.type();
+            case Shape.Fields fields -> writeFields(fields, FIELDS);
+            case Shape.Constants constants -> {
+                document.put(ENUM, List.copyOf(new TreeSet<>(constants.aliases().keySet())));
+                putAliases(document, constants.aliases());
+                yield document;
+            }
+            case Shape.ListOf list -> Map.of(LIST, write(list.element()));
+            case Shape.MapOf map -> {
+                document.put(KEYS, write(map.key()));
+                document.put(MAP, write(map.value()));
+                yield document;
+            }
+            case Shape.Choice choice -> {
+                Map<String, Object> subtypes = new TreeMap<>();
+                choice.subtypes().forEach((name, subtype) -> subtypes.put(name, write(subtype)));
+                document.put(PROPERTY, choice.property());
+                document.put(SUBTYPES, subtypes);
+                yield document;
+            }
+        };
     }
 
     private static Map<String, Object> writeFields(Shape.Fields shape, String key) {

@@ -70,20 +70,18 @@ final class Shapes {
         }
 
         private Shape of(TypeOutline outline, int depth) {
-            if (outline instanceof TypeOutline.Reference reference) {
-                return of(reference.content(), depth);
-            } else if (outline instanceof TypeOutline.Elements list) {
-                return new Shape.ListOf(of(list.element(), depth));
-            } else if (outline instanceof TypeOutline.Entries map) {
-                return new Shape.MapOf(of(map.key(), depth), of(map.value(), depth));
-            } else if (outline instanceof TypeOutline.Bean bean) {
-                return fields(bean, depth);
-            } else if (outline instanceof TypeOutline.Subtypes choice) {
-                Map<String, Shape> subtypes = new TreeMap<>();
-                choice.byName().forEach((name, subtype) -> subtypes.put(name, of(subtype, depth)));
-                return subtypes.isEmpty() ? Shape.ANY : new Shape.Choice(choice.property(), subtypes);
-            }
-            return leaf(((TypeOutline.Leaf) outline).type());
+            return switch (outline) {
+                case TypeOutline.Reference reference -> of(reference.content(), depth);
+                case TypeOutline.Elements list -> new Shape.ListOf(of(list.element(), depth));
+                case TypeOutline.Entries map -> new Shape.MapOf(of(map.key(), depth), of(map.value(), depth));
+                case TypeOutline.Bean bean -> fields(bean, depth);
+                case TypeOutline.Subtypes choice -> {
+                    Map<String, Shape> subtypes = new TreeMap<>();
+                    choice.byName().forEach((name, subtype) -> subtypes.put(name, of(subtype, depth)));
+                    yield subtypes.isEmpty() ? Shape.ANY : new Shape.Choice(choice.property(), subtypes);
+                }
+                case TypeOutline.Leaf leaf -> leaf(leaf.type());
+            };
         }
 
         private Shape fields(TypeOutline.Bean bean, int depth) {

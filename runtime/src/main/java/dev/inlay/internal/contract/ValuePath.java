@@ -74,12 +74,10 @@ record ValuePath(List<Step> steps) {
     public String toString() {
         StringBuilder text = new StringBuilder();
         for (Step step : steps) {
-            if (step instanceof Into into) {
-                text.append(text.isEmpty() ? "" : ".").append(into.name());
-            } else if (step instanceof Subtype subtype) {
-                text.append('(').append(subtype.name()).append(')');
-            } else {
-                text.append(step == Each.KEY ? "[key]" : "[]");
+            switch (step) {
+                case Into into -> text.append(text.isEmpty() ? "" : ".").append(into.name());
+                case Subtype subtype -> text.append('(').append(subtype.name()).append(')');
+                case Each each -> text.append(each == Each.KEY ? "[key]" : "[]");
             }
         }
         return text.toString();

@@ -269,10 +269,9 @@ public final class WorkerStreams implements Worker {
         item.stream = stream;
         sentByToken.put(item.token, item);
         sentByKey.put(item.key, item);
-        if (item.work instanceof StepWork step) {
-            stream.send(step.task(), item.token);
-        } else if (item.work instanceof ActivityWork work) {
-            stream.send(work.activity(), item.token);
+        switch (item.work) {
+            case StepWork step -> stream.send(step.task(), item.token);
+            case ActivityWork work -> stream.send(work.activity(), item.token);
         }
         return true;
     }

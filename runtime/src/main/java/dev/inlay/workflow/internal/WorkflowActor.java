@@ -16,15 +16,18 @@ import dev.inlay.workflow.internal.activation.Request;
 import dev.inlay.workflow.internal.core.Instance;
 import dev.inlay.workflow.internal.core.Refusal;
 import dev.inlay.workflow.internal.core.Run;
+import dev.inlay.workflow.internal.core.SideEffect;
 import dev.inlay.workflow.internal.core.Step;
 import dev.inlay.workflow.internal.core.StopRules;
 import dev.inlay.workflow.internal.core.StuckException;
 import dev.inlay.workflow.internal.core.StuckReason;
 import dev.inlay.workflow.internal.core.WorkflowException;
+import dev.inlay.workflow.internal.core.WorkflowTask;
 import dev.inlay.workflow.internal.search.Indexer;
 import dev.inlay.workflow.internal.search.PendingIndexUpdate;
 import java.time.Duration;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
@@ -141,53 +144,45 @@ final class WorkflowActor {
     }
 
     private void execute(Command command, Instance instance) {
-        if (command instanceof Command.Action action) {
-            perform(action, instance);
-        } else if (command instanceof Command.Reply reply) {
-            Optional.ofNullable(senders.remove(reply.message())).ifPresent(sender -> sender.accept(reply));
-        } else if (command instanceof Command.Load) {
-            await(store.load().map(loaded -> new Input.Loaded(loaded, indexRow.isIndexed())));
-        } else if (command instanceof Command.Write write) {
-            await(store.write(instance, write.commit()), () -> {
-                if (!write.isCopy()) {
-                    serial.execute(() -> parts.observer().committed(instance, write.commit()));
-                }
-                submit(Signal.STORE_SUCCEEDED);
-            });
-        } else if (command instanceof Command.OfStore call) {
-            await(callStore(call, instance), () -> submit(Signal.STORE_SUCCEEDED));
-        } else if (command instanceof Command.CreateReminder create) {
-            Duration delay = Duration.between(time.now(), create.due());
-            // A workflow with pending work must not look idle until its reminder is due.
-            store.state()
-                    .expectCallAt(time.nanoTime()
-                            + delay.minus(RecoveryReminder.DELAY).toNanos());
-            await(parts.reminders().create(id, create.name(), create.due()), () -> submit(Signal.REMINDER_CREATED));
-        } else if (command instanceof Command.DeleteReminder delete) {
-            deleteReminder(delete.name()).subscribe();
-        } else if (command instanceof Command.CountCrash count) {
-            await(
-                    count.step(),
-                    parts.workers()
-                            .beforeRepeating(count.workflowTask())
-                            .thenReturn(new Input.CrashCounted(count.step())));
-        } else if (command instanceof Command.RunCode run) {
-            await(
-                    run.step(),
-                    parts.worker().run(run.workflowTask()).map(reply -> new Input.CodeReplied(run.step(), reply)));
-        } else if (command instanceof Command.Dispatch dispatch) {
-            Step step = dispatch.step();
-            await(step, sideEffects.dispatch(dispatch.sideEffects()).map(all -> new Input.Dispatched(step, all)));
-        } else if (command instanceof Command.Perform perform) {
-            sideEffects.perform(perform, () -> submit(new Input.SideEffectEnded(perform)));
-        } else if (command instanceof Command.Withdraw withdraw) {
-            sideEffects.withdraw(withdraw);
-        } else if (command instanceof Command.MeasureStep measure) {
-            parts.observer().stepEnded(measure.step());
-        } else if (command instanceof Command.ReportStuck report) {
-            parts.stuck().report(id, report.cause());
-        } else {
-            parts.stuck().clear(id, ((Command.ClearStuck) command).reason());
+        switch (command) {
+            case Command.Action action -> perform(action, instance);
+            case Command.Reply reply ->
+                Optional.ofNullable(senders.remove(reply.message())).ifPresent(sender -> sender.accept(reply));
+            case Command.Load _ -> await(store.load().map(loaded -> new Input.Loaded(loaded, indexRow.isIndexed())));
+            case Command.Write write ->
+                await(store.write(instance, write.commit()), () -> {
+                    if (!write.isCopy()) {
+                        serial.execute(() -> parts.observer().committed(instance, write.commit()));
+                    }
+                    submit(Signal.STORE_SUCCEEDED);
+                });
+            case Command.Fence fence -> awaitStore(store.checkFence(fence.stopsCreation()));
+            case Command.Verify verify ->
+                awaitStore(Mono.justOrEmpty(verify.lostTimer())
+                        .flatMap(timer -> parts.reminders().restoreTimer(timer.run(), timer.event()))
+                        .then(store.checkCurrent()));
+            case Command.Purge purge -> awaitStore(purge(purge, instance));
+            case Command.CreateReminder create -> {
+                Duration delay = Duration.between(time.now(), create.due());
+                // A workflow with pending work must not look idle until its reminder is due.
+                store.state()
+                        .expectCallAt(time.nanoTime()
+                                + delay.minus(RecoveryReminder.DELAY).toNanos());
+                await(parts.reminders().create(id, create.name(), create.due()), () -> submit(Signal.REMINDER_CREATED));
+            }
+            case Command.DeleteReminder delete -> deleteReminder(delete.name()).subscribe();
+            case Command.CountCrash(Step step, WorkflowTask task) ->
+                await(step, parts.workers().beforeRepeating(task).thenReturn(new Input.CrashCounted(step)));
+            case Command.RunCode(Step step, WorkflowTask task) ->
+                await(step, parts.worker().run(task).map(reply -> new Input.CodeReplied(step, reply)));
+            case Command.Dispatch(Step step, List<SideEffect> effects) ->
+                await(step, sideEffects.dispatch(effects).map(all -> new Input.Dispatched(step, all)));
+            case Command.Perform perform ->
+                sideEffects.perform(perform, () -> submit(new Input.SideEffectEnded(perform)));
+            case Command.Withdraw withdraw -> sideEffects.withdraw(withdraw);
+            case Command.MeasureStep measure -> parts.observer().stepEnded(measure.step());
+            case Command.ReportStuck report -> parts.stuck().report(id, report.cause());
+            case Command.ClearStuck clear -> parts.stuck().clear(id, clear.reason());
         }
     }
 
@@ -223,15 +218,11 @@ final class WorkflowActor {
         }
     }
 
-    private Mono<Void> callStore(Command.OfStore call, Instance instance) {
-        if (call instanceof Command.Fence fence) {
-            return store.checkFence(fence.stopsCreation());
-        } else if (call instanceof Command.Verify verify) {
-            return Mono.justOrEmpty(verify.lostTimer())
-                    .flatMap(timer -> parts.reminders().restoreTimer(timer.run(), timer.event()))
-                    .then(store.checkCurrent());
-        }
-        Command.Purge purge = (Command.Purge) call;
+    private void awaitStore(Mono<Void> call) {
+        await(call, () -> submit(Signal.STORE_SUCCEEDED));
+    }
+
+    private Mono<Void> purge(Command.Purge purge, Instance instance) {
         Run run = Objects.requireNonNull(instance.run());
         // A reminder that is left fires without an effect.
         Mono<Void> cleanUp = parts.reminders()

@@ -113,33 +113,36 @@ record MongoQuery(Bson filter, BsonDocument sort, int offset) {
     }
 
     private static Bson condition(Filter filter) {
-        if (filter instanceof Compare compare) {
-            String operator =
-                    switch (compare.operator()) {
-                        case EQ -> "$eq";
-                        case NEQ -> "$ne";
-                        case GT -> "$gt";
-                        case GTE -> "$gte";
-                        case LT -> "$lt";
-                        case LTE -> "$lte";
-                    };
-            QueryTimes.Bound time = QueryTimes.bound(compare);
-            if (time != null) {
-                return MongoTimes.condition(path(compare.key()), compare.operator(), time);
-            }
-            return new BsonDocument(path(compare.key()), new BsonDocument(operator, operand(compare.value())));
+        return switch (filter) {
+            case Compare compare -> comparison(compare);
+            case In in ->
+                Filters.in(
+                        path(in.key()),
+                        in.values().stream().map(MongoQuery::operand).toList());
+            case And and -> and.filters().isEmpty() ? ALL : Filters.and(conditions(and.filters()));
+            case Or or -> or.filters().isEmpty() ? NONE : Filters.or(conditions(or.filters()));
+        };
+    }
+
+    private static List<Bson> conditions(List<Filter> filters) {
+        return filters.stream().map(MongoQuery::condition).toList();
+    }
+
+    private static Bson comparison(Compare compare) {
+        String operator =
+                switch (compare.operator()) {
+                    case EQ -> "$eq";
+                    case NEQ -> "$ne";
+                    case GT -> "$gt";
+                    case GTE -> "$gte";
+                    case LT -> "$lt";
+                    case LTE -> "$lte";
+                };
+        QueryTimes.Bound time = QueryTimes.bound(compare);
+        if (time != null) {
+            return MongoTimes.condition(path(compare.key()), compare.operator(), time);
         }
-        if (filter instanceof In in) {
-            return Filters.in(
-                    path(in.key()),
-                    in.values().stream().map(MongoQuery::operand).toList());
-        }
-        List<Bson> parts = (filter instanceof And and ? and.filters() : ((Or) filter).filters())
-                .stream().map(MongoQuery::condition).toList();
-        if (parts.isEmpty()) {
-            return filter instanceof And ? ALL : NONE;
-        }
-        return filter instanceof And ? Filters.and(parts) : Filters.or(parts);
+        return new BsonDocument(path(compare.key()), new BsonDocument(operator, operand(compare.value())));
     }
 
     private static String path(String key) {

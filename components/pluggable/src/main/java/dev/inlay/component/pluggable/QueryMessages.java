@@ -53,14 +53,12 @@ final class QueryMessages {
 
     /** One operator with its operand. */
     private static Map<String, Object> filter(Filter filter) {
-        if (filter instanceof Compare compare) {
-            return Map.of(compare.operator().name(), Map.of(compare.key(), compare.value()));
-        } else if (filter instanceof In in) {
-            return Map.of("IN", Map.of(in.key(), in.values()));
-        }
-        return filter instanceof And and
-                ? Map.of("AND", filters(and.filters()))
-                : Map.of("OR", filters(((Or) filter).filters()));
+        return switch (filter) {
+            case Compare compare -> Map.of(compare.operator().name(), Map.of(compare.key(), compare.value()));
+            case In in -> Map.of("IN", Map.of(in.key(), in.values()));
+            case And and -> Map.of("AND", filters(and.filters()));
+            case Or or -> Map.of("OR", filters(or.filters()));
+        };
     }
 
     private static List<Map<String, Object>> filters(List<Filter> filters) {

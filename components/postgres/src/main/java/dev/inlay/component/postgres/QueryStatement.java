@@ -103,18 +103,18 @@ record QueryStatement(StateTable table, StateQuery query, long offset) {
     }
 
     private static String condition(Filter filter) {
-        if (filter instanceof Compare compare) {
-            QueryTimes.Bound time = QueryTimes.bound(compare);
-            return time == null
-                    ? comparison(compare.operator(), compare.key(), compare.value())
-                    : timeComparison(compare.operator(), compare.key(), time);
-        }
-        if (filter instanceof In in) {
-            return joined(in.values().stream().map(value -> comparison(Operator.EQ, in.key(), value)), " or ", "false");
-        }
-        List<Filter> parts = filter instanceof And and ? and.filters() : ((Or) filter).filters();
-        Stream<String> conditions = parts.stream().map(QueryStatement::condition);
-        return filter instanceof And ? joined(conditions, " and ", "true") : joined(conditions, " or ", "false");
+        return switch (filter) {
+            case Compare compare -> {
+                QueryTimes.Bound time = QueryTimes.bound(compare);
+                yield time == null
+                        ? comparison(compare.operator(), compare.key(), compare.value())
+                        : timeComparison(compare.operator(), compare.key(), time);
+            }
+            case In in ->
+                joined(in.values().stream().map(value -> comparison(Operator.EQ, in.key(), value)), " or ", "false");
+            case And and -> joined(and.filters().stream().map(QueryStatement::condition), " and ", "true");
+            case Or or -> joined(or.filters().stream().map(QueryStatement::condition), " or ", "false");
+        };
     }
 
     private static String joined(Stream<String> conditions, String operator, String ifNone) {

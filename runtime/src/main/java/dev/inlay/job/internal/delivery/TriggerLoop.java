@@ -363,29 +363,33 @@ public final class TriggerLoop {
     private void apply(List<Effect> effects) {
         List<Delivery> sent = new ArrayList<>();
         for (Effect effect : effects) {
-            if (effect instanceof Effect.Send send) {
-                if (names.acquire(send.delivery())) {
-                    sent.add(send.delivery());
+            switch (effect) {
+                case Effect.Send send -> {
+                    if (names.acquire(send.delivery())) {
+                        sent.add(send.delivery());
+                    }
                 }
-            } else if (effect instanceof Effect.Finish finish) {
-                results.finish(finish.delivery(), finish.outcome());
-                names.ended(finish.delivery());
-                methods.left(finish.delivery().trigger());
-                methods.runEnded(finish.delivery().trigger().target(), finish.outcome());
-            } else if (effect instanceof Effect.Park park) {
-                // An application may connect during the write.
-                results.park(
-                        park.trigger(),
-                        () -> parked.claimIfAccepted(park.trigger().queueTarget()));
-            } else if (effect instanceof Effect.ClaimParked claim) {
-                methods.backlogGrew(claim.target());
-                if (store.isLocal()) {
-                    // No poll would find the tasks with a concurrency key.
-                    methods.backlogGrew(JobKeys.anyKeyTarget(claim.target()));
+                case Effect.Finish finish -> {
+                    results.finish(finish.delivery(), finish.outcome());
+                    names.ended(finish.delivery());
+                    methods.left(finish.delivery().trigger());
+                    methods.runEnded(finish.delivery().trigger().target(), finish.outcome());
                 }
-                parked.claim(claim.target());
-            } else if (effect instanceof Effect.Throttled throttled) {
-                listener.throttled(throttled.target(), throttled.concurrencyKey());
+                case Effect.Park park -> {
+                    // An application may connect during the write.
+                    results.park(
+                            park.trigger(),
+                            () -> parked.claimIfAccepted(park.trigger().queueTarget()));
+                }
+                case Effect.ClaimParked claim -> {
+                    methods.backlogGrew(claim.target());
+                    if (store.isLocal()) {
+                        // No poll would find the tasks with a concurrency key.
+                        methods.backlogGrew(JobKeys.anyKeyTarget(claim.target()));
+                    }
+                    parked.claim(claim.target());
+                }
+                case Effect.Throttled throttled -> listener.throttled(throttled.target(), throttled.concurrencyKey());
             }
         }
         outboxes.sendAll(sent);

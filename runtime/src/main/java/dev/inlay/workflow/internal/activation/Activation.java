@@ -101,9 +101,7 @@ public final class Activation {
     /** Takes all transitions that the input allows. After an exception, the next input must be {@link Input.Failed}. */
     public List<Command> on(Input input, Instant now) {
         context.now = now;
-        if (input instanceof Input.MailboxMessage message) {
-            mailbox.add(message);
-        } else if (!(state instanceof State.Closed)) {
+        if (input instanceof Input.MailboxMessage || !(state instanceof State.Closed)) {
             apply(input);
         }
         if (state instanceof State.Unloaded && mailbox.hasUnread()) {
@@ -127,44 +125,43 @@ public final class Activation {
     }
 
     private void apply(Input input) {
-        if (input instanceof Input.Loaded loaded) {
-            context.instance = loaded.instance();
-            indexRow = loaded.isIndexed() ? IndexRow.CURRENT : IndexRow.NONE;
-            steps.loaded(loaded.instance());
-            instanceChanged();
-            enter(State.READY);
-        } else if (input instanceof Input.Failed failed) {
-            enter(new State.Closed(failed.refusal())); // Rule 5.
-        } else if (input instanceof Input.OfStep ofStep) {
-            steps.on(ofStep);
-        } else if (input instanceof Input.SideEffectEnded ended) {
-            sideEffects.remove(ended.command());
-            if (instance().hasEnded()) {
-                mailbox.rereadHeld();
+        switch (input) {
+            case Input.MailboxMessage message -> mailbox.add(message);
+            case Input.Loaded loaded -> {
+                context.instance = loaded.instance();
+                indexRow = loaded.isIndexed() ? IndexRow.CURRENT : IndexRow.NONE;
+                steps.loaded(loaded.instance());
+                instanceChanged();
+                enter(State.READY);
             }
-        } else {
-            switch ((Input.Signal) input) {
-                case REMINDER_CREATED -> {
-                    reminder.created();
-                    enter(((State.Arming) state).next());
-                }
-                case STORE_SUCCEEDED -> {
-                    enter(afterStoreCall());
-                    mailbox.replyToCurrent(null);
-                }
-                case INDEX_UPDATED -> indexRow = IndexRow.CURRENT;
-                case FLUSH_TIMER_FIRED -> {
-                    setFlushTimer(hasWaiting() ? InboxFlushTimer.EXPIRED : InboxFlushTimer.STOPPED);
+            case Input.Failed failed -> enter(new State.Closed(failed.refusal())); // Rule 5.
+            case Input.OfStep ofStep -> steps.on(ofStep);
+            case Input.SideEffectEnded ended -> {
+                sideEffects.remove(ended.command());
+                if (instance().hasEnded()) {
                     mailbox.rereadHeld();
                 }
-                case WORKER_CONNECTED -> steps.unblock();
-                case CALLS_ENDED -> {}
-                case DEACTIVATED -> {
-                    if (steps.isInboxDue() && !instance().isBlocked()) {
-                        reminder.handOver();
-                    }
-                    enter(new State.Closed(Refusal.RETRY.exception()));
+            }
+            case Input.Signal.REMINDER_CREATED -> {
+                reminder.created();
+                enter(((State.Arming) state).next());
+            }
+            case Input.Signal.STORE_SUCCEEDED -> {
+                enter(afterStoreCall());
+                mailbox.replyToCurrent(null);
+            }
+            case Input.Signal.INDEX_UPDATED -> indexRow = IndexRow.CURRENT;
+            case Input.Signal.FLUSH_TIMER_FIRED -> {
+                setFlushTimer(hasWaiting() ? InboxFlushTimer.EXPIRED : InboxFlushTimer.STOPPED);
+                mailbox.rereadHeld();
+            }
+            case Input.Signal.WORKER_CONNECTED -> steps.unblock();
+            case Input.Signal.CALLS_ENDED -> {}
+            case Input.Signal.DEACTIVATED -> {
+                if (steps.isInboxDue() && !instance().isBlocked()) {
+                    reminder.handOver();
                 }
+                enter(new State.Closed(Refusal.RETRY.exception()));
             }
         }
     }
@@ -172,22 +169,21 @@ public final class Activation {
     /** The only place that changes the state, or calls the store. */
     private void enter(State next) {
         state = next;
-        if (next instanceof State.Ready) {
-            mailbox.replyToCurrent(null);
-        } else if (next instanceof State.Loading) {
-            callStore(new Command.Load());
-        } else if (next instanceof State.Committing committing) {
-            callStore(committing.write());
-        } else if (next instanceof State.Verifying verifying) {
-            callStore(new Command.Verify(verifying.lostTimer()));
-        } else if (next instanceof State.TakingOver takeover) {
-            callStore(new Command.Fence(takeover.isRecovery()));
-        } else if (next instanceof State.Purging purging) {
-            sideEffects.withdrawAll();
-            callStore(new Command.Purge(purging.isByRetention(), reminder.name()));
-        } else if (next instanceof State.Closed) {
-            sideEffects.withdrawAll();
-            context.emit(Action.CLOSE);
+        switch (next) {
+            case State.Unloaded _, State.Arming _ -> {}
+            case State.Ready _ -> mailbox.replyToCurrent(null);
+            case State.Loading _ -> callStore(new Command.Load());
+            case State.Committing committing -> callStore(committing.write());
+            case State.Verifying verifying -> callStore(new Command.Verify(verifying.lostTimer()));
+            case State.TakingOver takeover -> callStore(new Command.Fence(takeover.isRecovery()));
+            case State.Purging purging -> {
+                sideEffects.withdrawAll();
+                callStore(new Command.Purge(purging.isByRetention(), reminder.name()));
+            }
+            case State.Closed _ -> {
+                sideEffects.withdrawAll();
+                context.emit(Action.CLOSE);
+            }
         }
     }
 
@@ -202,15 +198,16 @@ public final class Activation {
     }
 
     private boolean leavesWork(State next) {
-        if (next instanceof State.Committing committing) {
-            Commit commit = committing.write().commit();
-            return !commit.inbox().isEmpty() || needRecovery(committing.sideEffects()) || changesIndex(commit);
-        } else if (next instanceof State.Verifying verifying) {
-            return needRecovery(verifying.sideEffects());
-        } else if (next instanceof State.TakingOver takeover) {
-            return needRecovery(takeover.sideEffects()) || takeover.repairsIndex();
-        }
-        return next instanceof State.Purging && indexRow != IndexRow.NONE;
+        return switch (next) {
+            case State.Committing committing -> {
+                Commit commit = committing.write().commit();
+                yield !commit.inbox().isEmpty() || needRecovery(committing.sideEffects()) || changesIndex(commit);
+            }
+            case State.Verifying verifying -> needRecovery(verifying.sideEffects());
+            case State.TakingOver takeover -> needRecovery(takeover.sideEffects()) || takeover.repairsIndex();
+            case State.Purging _ -> indexRow != IndexRow.NONE;
+            case State.Unloaded _, State.Loading _, State.Ready _, State.Arming _, State.Closed _ -> false;
+        };
     }
 
     private static boolean needRecovery(List<SideEffect> all) {
@@ -271,21 +268,25 @@ public final class Activation {
 
     /** Rule 2: what had to wait for the store. */
     private State afterStoreCall() {
-        if (state instanceof State.Committing committing) {
-            List<SideEffect> deletions = committed(committing.write().commit());
-            sideEffects.begin(committing.sideEffects(), false);
-            sideEffects.begin(deletions, false);
-            mailbox.committed(committing.events());
-        } else if (state instanceof State.Verifying verifying) {
-            sideEffects.begin(verifying.sideEffects(), true);
-        } else if (state instanceof State.TakingOver takeover) {
-            sideEffects.begin(takeover.sideEffects(), true);
-            if (takeover.repairsIndex()) {
-                updateIndex(Action.REPAIR_INDEX_ROW);
+        switch (state) {
+            case State.Committing committing -> {
+                List<SideEffect> deletions = committed(committing.write().commit());
+                sideEffects.begin(committing.sideEffects(), false);
+                sideEffects.begin(deletions, false);
+                mailbox.committed(committing.events());
             }
-        } else if (state instanceof State.Purging) {
-            context.emit(new Command.ClearStuck(null));
-            return new State.Closed(Refusal.RETRY.exception());
+            case State.Verifying verifying -> sideEffects.begin(verifying.sideEffects(), true);
+            case State.TakingOver takeover -> {
+                sideEffects.begin(takeover.sideEffects(), true);
+                if (takeover.repairsIndex()) {
+                    updateIndex(Action.REPAIR_INDEX_ROW);
+                }
+            }
+            case State.Purging _ -> {
+                context.emit(new Command.ClearStuck(null));
+                return new State.Closed(Refusal.RETRY.exception());
+            }
+            case State.Unloaded _, State.Loading _, State.Ready _, State.Arming _, State.Closed _ -> {}
         }
         return State.READY;
     }

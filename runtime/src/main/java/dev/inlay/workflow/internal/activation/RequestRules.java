@@ -48,23 +48,24 @@ final class RequestRules {
     /** @param flushes whether the held messages have waited long enough */
     State stateFor(Request request, boolean flushes) {
         try {
-            if (request instanceof Request.Event event) {
-                return admit(event.arrival(), event.start());
-            } else if (request instanceof Request.Retry retry) {
-                return retry(retry.executionId());
-            } else if (request instanceof Request.Purge purge) {
-                return purge(purge, flushes);
-            } else if (request instanceof Request.Fork fork) {
-                return fork(fork.state());
-            } else if (request instanceof Request.Inquiry inquiry) {
-                boolean hasResult = instance.hasResultOf(inquiry.task(), inquiry.generation());
-                return mailbox.replyVerified(hasResult ? null : Refusal.NOT_COMPLETED.exception());
-            }
-            // An outdated state does no harm as long as it stops nothing.
-            List<StopReason> reasons = ((Request.StopCheck) request).reasonsIn(instance);
-            return reasons.stream().allMatch(StopReason.STOP_REASON_NONE::equals)
-                    ? State.READY
-                    : mailbox.replyVerified(null);
+            return switch (request) {
+                case Request.Event event -> admit(event.arrival(), event.start());
+                case Request.Retry retry -> retry(retry.executionId());
+                case Request.Purge purge -> purge(purge, flushes);
+                case Request.Fork fork -> fork(fork.state());
+                case Request.Inquiry inquiry -> {
+                    boolean hasResult = instance.hasResultOf(inquiry.task(), inquiry.generation());
+                    yield mailbox.replyVerified(hasResult ? null : Refusal.NOT_COMPLETED.exception());
+                }
+                case Request.StopCheck check -> {
+                    // An outdated state does no harm as long as it stops nothing.
+                    List<StopReason> reasons = check.reasonsIn(instance);
+                    yield reasons.stream().allMatch(StopReason.STOP_REASON_NONE::equals)
+                            ? State.READY
+                            : mailbox.replyVerified(null);
+                }
+                case Request.Wake _ -> throw new IllegalArgumentException("the activation itself handles a reminder");
+            };
         } catch (WorkflowException refusal) {
             return mailbox.replyVerified(refusal);
         }

@@ -83,22 +83,26 @@ final class StepLifecycle {
         Step step = input.step();
         if (!(phase instanceof Active active) || !active.step().equals(step)) {
             return;
-        } else if (input instanceof Input.CrashCounted) {
-            phase = run(step);
-        } else if (input instanceof Input.CodeReplied replied) {
-            step.reply(replied.response(), context.now);
-            phase = run(step);
-        } else if (input instanceof Input.Dispatched dispatched) {
-            phase = new Dispatched(step, dispatched.refusedTasks());
-        } else if (input instanceof Input.StepFailed failed
-                && failed.cause().reason().stalls()) {
-            step.stall(failed.cause(), context.now);
-            phase = run(step);
-        } else if (input instanceof Input.StepFailed failed) {
-            context.emit(new Command.ReportStuck(failed.cause()));
-            cause = phase instanceof CountingCrash ? Cause.INTERRUPTED : Cause.NEW_EVENTS;
-            phase = new Blocked(failed.cause().reason() == StuckReason.UNKNOWN_NAME);
         }
+        phase = switch (input) {
+            case Input.CrashCounted _ -> run(step);
+            case Input.CodeReplied replied -> {
+                step.reply(replied.response(), context.now);
+                yield run(step);
+            }
+            case Input.Dispatched dispatched -> new Dispatched(step, dispatched.refusedTasks());
+            case Input.StepFailed failed -> failed(step, failed.cause());
+        };
+    }
+
+    private Phase failed(Step step, StuckException failure) {
+        if (failure.reason().stalls()) {
+            step.stall(failure, context.now);
+            return run(step);
+        }
+        context.emit(new Command.ReportStuck(failure));
+        cause = phase instanceof CountingCrash ? Cause.INTERRUPTED : Cause.NEW_EVENTS;
+        return new Blocked(failure.reason() == StuckReason.UNKNOWN_NAME);
     }
 
     /**

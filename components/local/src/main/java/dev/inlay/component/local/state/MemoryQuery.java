@@ -113,17 +113,15 @@ final class MemoryQuery {
     }
 
     private static boolean matches(Filter filter, @Nullable Object document) {
-        if (filter instanceof Compare condition) {
-            return holds(condition, at(document, condition.key()));
-        }
-        if (filter instanceof In in) {
-            Object actual = at(document, in.key());
-            return in.values().stream().anyMatch(value -> same(actual, QueryTimes.operand(value)));
-        }
-        if (filter instanceof And and) {
-            return and.filters().stream().allMatch(part -> matches(part, document));
-        }
-        return ((Or) filter).filters().stream().anyMatch(part -> matches(part, document));
+        return switch (filter) {
+            case Compare condition -> holds(condition, at(document, condition.key()));
+            case In in -> {
+                Object actual = at(document, in.key());
+                yield in.values().stream().anyMatch(value -> same(actual, QueryTimes.operand(value)));
+            }
+            case And and -> and.filters().stream().allMatch(part -> matches(part, document));
+            case Or or -> or.filters().stream().anyMatch(part -> matches(part, document));
+        };
     }
 
     private static boolean holds(Compare condition, @Nullable Object actual) {

@@ -15,7 +15,6 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Function;
-import org.jspecify.annotations.Nullable;
 import org.slf4j.LoggerFactory;
 import org.springframework.aop.framework.AopConfigException;
 import reactor.core.publisher.Mono;
@@ -27,7 +26,7 @@ final class ProxyRecorder implements TaskRecorder {
     record Target(AnnotatedJob job, JobDefinition definition, TaskArguments arguments) {}
 
     /** What the function on this thread has called. */
-    private static final ThreadLocal<@Nullable List<Recorded>> CALLS = new ThreadLocal<>();
+    private static final ScopedValue<List<Recorded>> CALLS = ScopedValue.newInstance();
 
     private final Map<AnnotatedJob, Target> targets = new LinkedHashMap<>();
     private final TargetChoice choice;
@@ -78,17 +77,16 @@ final class ProxyRecorder implements TaskRecorder {
     public <T> Recorded record(Class<T> type, TaskCall<T> call) {
         T proxy = type.cast(proxies.computeIfAbsent(type, this::createProxy));
         check(type, call.getClass());
-        List<Recorded> outer = CALLS.get();
         List<Recorded> calls = new ArrayList<>(1);
-        CALLS.set(calls);
         try {
-            call.call(proxy);
+            ScopedValue.where(CALLS, calls).call(() -> {
+                call.call(proxy);
+                return calls;
+            });
         } catch (RuntimeException e) {
             throw e;
         } catch (Exception e) {
             throw new IllegalArgumentException("the function of the task has failed: " + ErrorMessages.of(e), e);
-        } finally {
-            CALLS.set(outer);
         }
         if (calls.size() != 1) {
             throw new IllegalArgumentException(
@@ -116,11 +114,8 @@ final class ProxyRecorder implements TaskRecorder {
         }
         Map<Method, Target> found = new ConcurrentHashMap<>();
         return new ClassProxies(type.getClassLoader()).create(type, (proxy, method, arguments) -> {
-            List<Recorded> calls = CALLS.get();
-            if (calls == null) {
-                throw new IllegalStateException(
-                        "the proxy of a task was called outside of the function that has got it");
-            }
+            List<Recorded> calls = CALLS.orElseThrow(() ->
+                    new IllegalStateException("the proxy of a task was called outside of the function that has got it"));
             Target target = found.computeIfAbsent(method, select);
             calls.add(new Recorded(target.definition(), target.arguments().write(arguments)));
             return method.getReturnType() == Mono.class ? Mono.empty() : TaskArguments.zeroOf(method.getReturnType());

@@ -58,7 +58,7 @@ public final class Recorder {
         }
     }
 
-    private static final ThreadLocal<@Nullable Answer> ANSWER = new ThreadLocal<>();
+    private static final ScopedValue<Answer> ANSWER = ScopedValue.newInstance();
 
     private final Catalog catalog;
     private final int maxBytes;
@@ -75,11 +75,8 @@ public final class Recorder {
         WorkflowClass described = catalog.describe(type);
         return type.cast(
                 proxies.computeIfAbsent(type, absent -> catalog.proxies().create(type, (proxy, method, arguments) -> {
-                    Answer answer = ANSWER.get();
-                    if (answer == null) {
-                        throw new IllegalStateException(
-                                "the proxy of a workflow was called outside of the function that has got it");
-                    }
+                    Answer answer = ANSWER.orElseThrow(() -> new IllegalStateException(
+                            "the proxy of a workflow was called outside of the function that has got it"));
                     WorkflowClass.Handler handler = described.handler(method);
                     if (handler == null) {
                         throw new InvalidCall("the method " + method.getName() + " of " + type.getSimpleName()
@@ -183,12 +180,6 @@ public final class Recorder {
 
     private <W> void run(Class<W> type, Consumer<W> function, Answer answer) {
         W proxy = proxy(type);
-        Answer outer = ANSWER.get();
-        ANSWER.set(answer);
-        try {
-            function.accept(proxy);
-        } finally {
-            ANSWER.set(outer);
-        }
+        ScopedValue.where(ANSWER, answer).run(() -> function.accept(proxy));
     }
 }

@@ -96,7 +96,8 @@ final class TomcatLinkage {
                 }
             }
         }
-        Class<?> parent = owner.getSuperclass();
+        // A call of getClass on an interface names that interface.
+        Class<?> parent = owner.isInterface() ? Object.class : owner.getSuperclass();
         return (parent != null && has(parent, name, descriptor))
                 || Arrays.stream(owner.getInterfaces()).anyMatch(each -> has(each, name, descriptor));
     }

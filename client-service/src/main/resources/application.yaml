@@ -10,9 +10,6 @@ spring:
       # The web server has finished its requests by then.
       shutdown-quiet-period: 0s
 
-inlay:
-  defaults: 3
-
 server:
   port: ${APP_PORT:0}
 

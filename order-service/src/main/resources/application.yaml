@@ -23,10 +23,6 @@ spring:
       enabled: true
 
 inlay:
-  defaults: 3
-  start:
-    # client-service calls this application.
-    port: always
   state:
     # Each order that is stored is also published, in the same transaction.
     metadata:

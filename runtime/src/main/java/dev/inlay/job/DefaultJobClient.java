@@ -109,7 +109,7 @@ record DefaultJobClient(
         TaskRecorder.Recorded recorded = handlers.tasks().record(type, call);
         JobDefinition method = recorded.method();
         String name = TaskLabels.nameOf(method.name(), options);
-        String withKeys = new TaskKeys(handlers.tasks().ownKeys(), caller).addTo(dataType, method, name, options);
+        String withKeys = new TaskKeys(caller).addTo(dataType, method, name, options);
         dev.inlay.scheduler.Job task = jobOf(
                 name,
                 options.schedule().withFailurePolicy(method.policy().fallback()),

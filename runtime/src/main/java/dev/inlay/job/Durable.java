@@ -90,6 +90,14 @@ public @interface Durable {
     String failedRetention() default "";
 
     /**
+     * Whether the history keeps the arguments of a task that has succeeded, if they have at most 256 bytes. Whoever can search the tasks can
+     * read them, so do not set this for a method that takes secrets or personal data.
+     *
+     * @return whether the history keeps the arguments
+     */
+    boolean keepArguments() default false;
+
+    /**
      * The maximum number of runs of this method at the same time, on all instances together.
      *
      * @return the limit, or 0 for none

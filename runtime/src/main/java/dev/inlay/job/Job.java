@@ -59,8 +59,8 @@ public @interface Job {
     String[] formerNames() default {};
 
     /**
-     * Declares a schedule with a cron expression. {@link JobOptions#cron} describes the syntax. With
-     * {@code inlay.jobs.spring-cron=true}, the expression has the due times that it has in Spring.
+     * Declares a schedule with a cron expression. {@link JobOptions#cron} describes the syntax. The
+     * expression has the due times that it has in Spring.
      *
      * @return an expression with six fields, such as {@code 0 30 8 * * MON-FRI}, or an empty string for none
      */

@@ -21,8 +21,7 @@ import reactor.core.publisher.Mono;
  * {@code POST /job/<name>}. Each due time causes at least one call, on one instance. If several due times pass while no
  * instance is running, there is a single call for all of them.
  *
- * <p>By default, a change takes effect immediately, even if the caller's database transaction is rolled back later.
- * With {@code inlay.defaults=2} or {@code inlay.outbox.jobs=true}, the change is part of that transaction.
+ * <p>In a database transaction, a change is part of that transaction, unless {@code inlay.outbox.jobs} is {@code false}.
  *
  * <p>A method sends its request when its result is subscribed to, and signals the exceptions that it documents as the
  * error of that result. The client is thread-safe.
@@ -331,7 +330,7 @@ public interface JobClient {
 
     /**
      * Returns a client whose changes take effect immediately, even if the caller's transaction is rolled back. Only two
-     * clients take part in transactions: the bean if {@code inlay.outbox.jobs} is {@code true}, and
+     * clients take part in transactions: the bean and
      * {@link dev.inlay.actor.ActorContext#jobClient}.
      *
      * @return a client that ignores transactions, which is this client if it already does

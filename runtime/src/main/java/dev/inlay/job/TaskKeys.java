@@ -7,7 +7,7 @@ import dev.inlay.job.internal.trigger.TaskNames;
 import reactor.util.context.ContextView;
 
 /** Checks the keys of a new task against its method, and adds them to the type of its data. */
-record TaskKeys(OwnKeys ownKeys, ContextView caller) {
+record TaskKeys(ContextView caller) {
 
     /** @throws IllegalArgumentException if a key is missing */
     String addTo(String dataType, JobDefinition method, String task, TaskOptions options) {
@@ -26,7 +26,7 @@ record TaskKeys(OwnKeys ownKeys, ContextView caller) {
     private OnDuplicate choice(JobDefinition method, String task, TaskOptions options) {
         OnDuplicate choice = options.choiceForDuplicate();
         if (options.key() != null) {
-            return choice == null ? ownKeys.choiceFor(method.name(), task, caller) : choice;
+            return choice == null ? OwnKeys.choiceFor(task, caller) : choice;
         }
         if (choice != null) {
             throw new IllegalArgumentException("the task of the method '" + method.name() + "' has onDuplicate("

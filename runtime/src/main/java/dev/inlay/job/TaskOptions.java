@@ -91,7 +91,7 @@ public final class TaskOptions {
 
     /**
      * Returns a copy of these options with a choice for the case that another task has {@linkplain #withKey the key}. Without a choice, the
-     * new task is dropped; with {@code inlay.defaults=3}, a task that enqueues its own key runs again.
+     * new task is dropped, but a task that enqueues its own key runs again.
      *
      * @param choice what becomes of the new task
      * @return the new options, which need a key

@@ -24,10 +24,6 @@ public final class NameResolution {
     private static final int MAX_ATTEMPTS = 5;
     private static final Duration RETRY_DELAY = Duration.ofMillis(100);
 
-    /** An instance with a closed port is not registered, so a caller cannot tell it from one that does not run. */
-    private static final String PORT_HINT =
-            " With inlay.defaults=3 and no cluster, it may need inlay.start.port=always.";
-
     private final NameResolver resolver;
     private final TimeSource time;
     private final IntUnaryOperator pick;
@@ -109,7 +105,7 @@ public final class NameResolution {
                         InvokeError.FAILED,
                         app.appId(),
                         "no instance of " + app.appId() + " found by " + describe(app) + ": is it running with app id '"
-                                + app.appId() + "'?" + PORT_HINT + registered(ids)))));
+                                + app.appId() + "'?" + registered(ids)))));
     }
 
     private static String registered(List<String> ids) {

@@ -31,13 +31,12 @@ final class DeadLetters {
     private final OwnDeadLetterTopic ownTopic;
     private final RateLimit keptLog;
 
-    /** @param keepsAll whether {@link OwnDeadLetters#TOPIC} has no limit in a database */
-    DeadLetters(Subscription subscription, Publisher publisher, boolean keepsAll, BlockContext context) {
+    DeadLetters(Subscription subscription, Publisher publisher, BlockContext context) {
         this.format = new DeadLetterFormat(publisher.appId(), subscription);
         this.subscription = subscription;
         this.publisher = publisher;
         this.context = context;
-        this.ownTopic = new OwnDeadLetterTopic(subscription, keepsAll, context.time());
+        this.ownTopic = new OwnDeadLetterTopic(subscription, context.time());
         this.keptLog = new RateLimit(Duration.ofMinutes(1), context.time());
     }
 

@@ -126,10 +126,7 @@ final class Delivery implements MessageBroker.MessageHandler {
                 LOG.warn("Event {} of topic {} has expired", event.text("id"), message.topic());
                 return notSent(message, event.trace(), Mono.just(DeliveryStatus.rejected("it has expired")));
             }
-            if (contract != null
-                    && contract.isStrict()
-                    && others.hasOnlyMatch(event)
-                    && peers.redelivers(subscription)) {
+            if (contract != null && others.hasOnlyMatch(event) && peers.redelivers(subscription)) {
                 return notSent(message, event.trace(), handBack(message, HAS_ROUTE));
             } else if (others.hasOnlyRoute(event)) {
                 if (peers.redelivers(subscription)) {

@@ -53,8 +53,6 @@ record DeliveryFactory(BlockContext context, Publisher publisher, EventReceiver 
     }
 
     DeadLetters deadLetters(Subscription subscription) {
-        boolean keepsAll =
-                receiver instanceof AppReceiver methods && methods.handlers().keepsAllUndeliverable();
-        return new DeadLetters(subscription, publisher, keepsAll, context);
+        return new DeadLetters(subscription, publisher, context);
     }
 }

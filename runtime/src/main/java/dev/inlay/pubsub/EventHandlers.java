@@ -33,7 +33,6 @@ final class EventHandlers {
 
     private final Map<Subscription, ListenerContract> contracts = new ConcurrentHashMap<>();
     private final Map<String, ListenerContract> contractsByPath = new ConcurrentHashMap<>();
-    private volatile boolean keepsAllUndeliverable;
 
     EventHandlers(JsonCodec json) {
         this.json = json;
@@ -47,14 +46,6 @@ final class EventHandlers {
     void add(Subscription subscription, ListenerContract contract) {
         contracts.put(subscription, contract);
         subscription.routes().forEach(route -> contractsByPath.put(route.path(), contract));
-    }
-
-    void keepAllUndeliverable() {
-        keepsAllUndeliverable = true;
-    }
-
-    boolean keepsAllUndeliverable() {
-        return keepsAllUndeliverable;
     }
 
     /** Null if the subscription has not been declared. */

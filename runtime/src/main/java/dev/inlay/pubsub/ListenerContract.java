@@ -16,7 +16,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
-import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -46,7 +45,6 @@ final class ListenerContract {
     private final String topic;
     private final Map<String, ContractReader> byPath = new HashMap<>();
     private final LaterEntries later;
-    private final AtomicBoolean hasWarned = new AtomicBoolean();
     private volatile LaterRoutes laterRoutes = new LaterRoutes(List.of(), null);
 
     /** @param dataTypes by the paths of the routes */
@@ -74,10 +72,6 @@ final class ListenerContract {
                 List.copyOf(byPath.values()),
                 entry -> entry.kind() == WorkKind.LISTENER
                         && (entry.name().equals(name) || entry.name().startsWith(name + IF)));
-    }
-
-    boolean isStrict() {
-        return contracts.isStrict();
     }
 
     /** Whether the events of a route need no {@link #sortOut}, as is usual. */
@@ -115,7 +109,8 @@ final class ListenerContract {
     private @Nullable DeliveryStatus check(ContractReader reader, ReceivedEvent event) {
         try {
             byte[] data = event.event().data();
-            if (mayWaitForNewFields()) {
+            // This code can handle an event without its new fields, if no other instance can get the event.
+            if (peers.canHandBack(subscription)) {
                 reader.checkValueNow(null, data);
             } else {
                 reader.checkKnownFieldsNow(data);
@@ -127,16 +122,11 @@ final class ListenerContract {
                 return DeliveryStatus.unhandled(Kind.LEFT, reason);
             }
             LOG.warn("The {} is not delivered again: {}", EventHandlers.name(event), reason);
-            return DeliveryStatus.unhandled(isStrict() ? Kind.OF_OTHER_VERSION : Kind.UNREAD, reason);
+            return DeliveryStatus.unhandled(Kind.OF_OTHER_VERSION, reason);
         } catch (CodecException unreadable) {
             // The listener's own attempt reports it.
             return null;
         }
-    }
-
-    /** This code can handle an event without its new fields. With some brokers, leaving it stops a partition until the deployment ends. */
-    private boolean mayWaitForNewFields() {
-        return (isStrict() || peers.isHandedOnSoon(subscription)) && peers.canHandBack(subscription);
     }
 
     /** The status of an event without a route, if it is to be kept for a later version, as after a rollback; otherwise null. */
@@ -144,20 +134,9 @@ final class ListenerContract {
         RoutingRules rules = laterRules();
         if (rules == null || !rules.matchesAny(event::toRoutedJson)) {
             return null;
-        } else if (isStrict()) {
-            return DeliveryStatus.unhandled(
-                    Kind.UNREAD,
-                    "only a later version of the application has a route for it (cure: " + ROUTE_CURE + ")");
         }
-        if (!hasWarned.getAndSet(true)) {
-            LOG.warn(
-                    "Events of topic {} in {} are dropped although a later version of the application has a route for them. With"
-                            + " inlay.defaults=3 or inlay.contract.strict=true, they would be kept (cure: {})",
-                    subscription.topic(),
-                    subscription.pubsub(),
-                    ROUTE_CURE);
-        }
-        return null;
+        return DeliveryStatus.unhandled(
+                Kind.UNREAD, "only a later version of the application has a route for it (cure: " + ROUTE_CURE + ")");
     }
 
     @SuppressWarnings("ReferenceEquality") // the same list until the history changes

@@ -28,24 +28,18 @@ final class OwnDeadLetterTopic {
     /** A failure that is older than this says nothing about the broker. Longer than the back-off of a redelivery. */
     private static final Duration FAILURE_MEMORY = Duration.ofMinutes(15);
 
-    private static final String KEEP_ALL =
-            "; with @Topic methods, inlay.defaults=3 or inlay.pubsub.keep-all-undeliverable=true removes the limit";
-
     private record Full(Usage usage, long measuredNanos) {}
 
     private record Failures(long firstNanos, long lastNanos) {}
 
     private final Subscription subscription;
     private final TimeSource time;
-    private final boolean keepsAll;
     private final UndeliverableQuota quota = new UndeliverableQuota();
     private final RateLimit growthChecks;
     private volatile @Nullable Full full;
     private volatile @Nullable Failures failures;
 
-    /** @param keepsAll whether the topic has no limit in a database */
-    OwnDeadLetterTopic(Subscription subscription, boolean keepsAll, TimeSource time) {
-        this.keepsAll = keepsAll;
+    OwnDeadLetterTopic(Subscription subscription, TimeSource time) {
         this.growthChecks = new RateLimit(GROWTH_INTERVAL, time);
         this.subscription = subscription;
         this.time = time;
@@ -61,7 +55,7 @@ final class OwnDeadLetterTopic {
                 new BrokerMessage(topicPrefix + OwnDeadLetters.TOPIC, letter.data(), letter.metadata());
         if (OwnDeadLetters.placeOf(broker) == Place.TOPIC) {
             Mono<Usage> usage = measuredUsage(broker, addressed.topic()).defaultIfEmpty(new Usage(0, 0));
-            return keepsAll ? addWithoutLimit(broker, addressed, usage) : add(broker, addressed, usage);
+            return addWithoutLimit(broker, addressed, usage);
         }
         Failures known = failures;
         if (known != null && isRefusal(known) && isWithin(known.lastNanos(), PATIENCE)) {
@@ -114,13 +108,12 @@ final class OwnDeadLetterTopic {
                     }
                     LOG.error(
                             "A message of topic {} in {} is not kept, because the topic {} is full: it has {} messages and {} bytes"
-                                    + " (cure: replay or discard them, or give the subscription a deadLetterTopic{})",
+                                    + " (cure: replay or discard them, or give the subscription a deadLetterTopic)",
                             subscription.topic(),
                             subscription.pubsub(),
                             letter.topic(),
                             measured.messages(),
-                            measured.bytes(),
-                            OwnDeadLetters.placeOf(broker) == Place.TOPIC ? KEEP_ALL : "");
+                            measured.bytes());
                     return Mono.just(false);
                 })
                 .defaultIfEmpty(false)

@@ -3,7 +3,6 @@ package dev.inlay.pubsub;
 import dev.inlay.block.BlockContext;
 import dev.inlay.component.ComponentHandle;
 import dev.inlay.component.ComponentMetadata;
-import dev.inlay.internal.deadletter.OwnDeadLetters;
 import dev.inlay.peer.internal.RuleDirectory;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -88,12 +87,6 @@ final class PeerRules implements RuleDirectory.User {
         String topic = topicKey(subscription);
         return (keys.contains(key(subscription)) || keys.stream().noneMatch(key -> key.startsWith(topic)))
                 && redelivers(subscription);
-    }
-
-    /** Whether the broker offers an event that is handed back to the other instances while this one runs, as those in a database do. */
-    boolean isHandedOnSoon(Subscription subscription) {
-        ComponentHandle<MessageBroker> handle = broker(subscription);
-        return handle != null && OwnDeadLetters.placeOf(handle.ifReady()) == OwnDeadLetters.Place.TOPIC;
     }
 
     /** Another broker would discard the event, which a dead letter topic can still keep. */

@@ -100,11 +100,6 @@ final class Subscriptions implements TopicRegistry, ListenerRegistry {
     }
 
     @Override
-    public void keepAllUndeliverable() {
-        handlers.keepAllUndeliverable();
-    }
-
-    @Override
     public PublishClient direct() {
         return new DefaultPublishClient(this::deliver, context.json(), publisher);
     }

@@ -13,7 +13,7 @@ import java.lang.annotation.Target;
  *
  * <p>Signal methods begin in the order of their signals, while the {@link Run @Run} method waits. A signal method
  * returns {@code void}, and may change fields, call activities and wait. Other code runs only while it waits, and
- * with {@code inlay.workflows.exclusive-handlers} no other signal or update method runs while it waits for an activity or
+ * no other signal or update method runs while it waits for an activity or
  * a child. If it throws a {@link WorkflowFailure}, the {@code @Run} method gets that failure where it waits or takes its
  * next step.
  */
@@ -38,7 +38,7 @@ public @interface Signal {
     String[] formerNames() default {};
 
     /**
-     * Whether this method opts out of {@code inlay.workflows.exclusive-handlers}. It then begins while another signal
+     * Whether this method runs beside other signal and update methods. It then begins while another signal
      * or update method waits for an activity, ahead of the messages that wait for that method, and holds up no other
      * message. Do not change this attribute while workflows are open that have received the signal.
      *

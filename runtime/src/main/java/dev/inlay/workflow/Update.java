@@ -35,7 +35,7 @@ public @interface Update {
     String[] formerNames() default {};
 
     /**
-     * Whether this method opts out of {@code inlay.workflows.exclusive-handlers}. It then begins while another signal
+     * Whether this method runs beside other signal and update methods. It then begins while another signal
      * or update method waits for an activity, ahead of the messages that wait for that method, and holds up no other
      * message. Do not change this attribute while workflows are open that have received the update.
      *

@@ -251,8 +251,7 @@ public interface WorkflowClient {
      * Requests that a workflow stops and runs its compensations. To stop a workflow without running its code, use
      * {@link #terminate}.
      *
-     * <p>Running activities finish first and are not retried, and child workflows in this application are cancelled.
-     * With {@code inlay.workflows.interrupt-activities}, the activities are interrupted.
+     * <p>Running activities are interrupted and not retried, and child workflows in this application are cancelled.
      * The code of the workflow then gets a {@link WorkflowCancellation} where it waits or takes its next step. A
      * workflow that takes no further step completes normally. A second call has no effect. Only workflows that are
      * written as {@link Workflow @Workflow} classes can be cancelled.

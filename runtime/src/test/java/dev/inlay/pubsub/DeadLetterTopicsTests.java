@@ -101,7 +101,7 @@ class DeadLetterTopicsTests implements BrokerUnderTest {
 
     @Test
     void a_dead_letter_says_why_it_is_one() {
-        new DeadLetters(ORDERS, new Publisher(context), false, context)
+        new DeadLetters(ORDERS, new Publisher(context), context)
                 .add(waiting.get(0), "status\r\n500")
                 .block(LIMIT);
         assertThat(published).singleElement().satisfies(letter -> assertThat(letter.metadata())

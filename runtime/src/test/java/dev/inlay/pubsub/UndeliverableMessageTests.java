@@ -34,6 +34,7 @@ class UndeliverableMessageTests extends PubsubFixture {
 
     private final List<MessageBroker.MessageHandler> handlers = new CopyOnWriteArrayList<>();
     private volatile Usage usage = new Usage(0, 0);
+    private volatile OwnDeadLetters.Place place = OwnDeadLetters.Place.TOPIC;
 
     private final class KeepingBroker implements MessageBroker, OwnDeadLetters {
 
@@ -50,7 +51,7 @@ class UndeliverableMessageTests extends PubsubFixture {
 
         @Override
         public Place undeliverablePlace() {
-            return Place.TOPIC;
+            return place;
         }
 
         @Override
@@ -77,59 +78,68 @@ class UndeliverableMessageTests extends PubsubFixture {
         return Mono.defer(() -> topic.add(broker, "", new BrokerMessage("", new byte[bytes], Map.of())));
     }
 
-    private static OwnDeadLetterTopic topicOf(String source, boolean keepsAll, TimeSource time) {
+    private static OwnDeadLetterTopic topicOf(String source, TimeSource time) {
         return new OwnDeadLetterTopic(
                 new Subscription("pubsub", source, List.of(), "", Map.of(), Subscription.Type.PROGRAMMATIC),
-                keepsAll,
                 time);
     }
 
     @ParameterizedTest
     @CsvSource({"10000, 16777216", "1, 268435456"})
-    void the_own_topic_of_a_broker_has_a_limit_of_messages_and_of_bytes(long messages, long bytes) throws IOException {
-        MeterRegistry meters = new SimpleMeterRegistry();
-        telemetry = ObservedTelemetry.of(ObservationRegistry.NOOP, Propagator.NOOP, meters);
-        start("", WITHOUT_DEAD_LETTERS);
+    void the_own_topic_outside_of_a_database_has_a_limit_of_messages_and_of_bytes(long messages, long bytes) {
+        place = OwnDeadLetters.Place.NONE;
+        VirtualTimeScheduler clock = VirtualTimeScheduler.create();
+        OwnDeadLetterTopic topic = topicOf("orders", TimeSource.of(clock));
+        MessageBroker broker = new KeepingBroker();
         try (LogLines log = new LogLines(DeadLetters.class)) {
             usage = new Usage(9_999, (256 << 20) - 1);
-            delivery("21.5" + " ".repeat(16 << 20)).block(LIMIT);
-            delivery().block(LIMIT);
+            assertThat(adding(topic, broker, 16 << 20).block(LIMIT)).isTrue();
+            assertThat(adding(topic, broker, 1).block(LIMIT)).isTrue();
             usage = new Usage(messages, bytes);
-            delivery().repeat(1).blockLast(LIMIT);
+            assertThat(adding(topic, broker, 1).repeat(1).collectList().block(LIMIT))
+                    .containsExactly(false, false);
 
             assertThat(topics()).containsExactly(OwnDeadLetters.TOPIC, OwnDeadLetters.TOPIC);
-            assertThat(log.at(Level.ERROR))
-                    .hasSize(2)
-                    .allMatch(
-                            line -> line.contains("inlay-undeliverable is full") && line.contains("inlay.defaults=3"));
-            assertThat(meters.get("inlay.pubsub.dead.letters").counter().count())
-                    .isEqualTo(2);
+            assertThat(log.at(Level.ERROR)).hasSize(2).allMatch(line -> line.contains("inlay-undeliverable is full"));
 
             usage = new Usage(0, 0);
-            await().atMost(LIMIT).until(() -> {
-                delivery().block(LIMIT);
-                return topics().size() > 2;
-            });
+            clock.advanceTimeBy(Duration.ofSeconds(1));
+            assertThat(adding(topic, broker, 1).block(LIMIT)).isTrue();
         }
     }
 
     @Test
+    void a_database_keeps_and_counts_the_messages_of_any_subscription_beyond_that_limit() throws IOException {
+        MeterRegistry meters = new SimpleMeterRegistry();
+        telemetry = ObservedTelemetry.of(ObservationRegistry.NOOP, Propagator.NOOP, meters);
+        start("", WITHOUT_DEAD_LETTERS);
+        usage = new Usage(20_000, 1L << 30);
+
+        delivery("21.5" + " ".repeat(16 << 20)).block(LIMIT);
+        delivery().block(LIMIT);
+
+        assertThat(topics()).containsExactly(OwnDeadLetters.TOPIC, OwnDeadLetters.TOPIC);
+        assertThat(meters.get("inlay.pubsub.dead.letters").counter().count()).isEqualTo(2);
+    }
+
+    @Test
     void the_flood_of_one_subscription_costs_another_one_no_message() {
+        place = OwnDeadLetters.Place.NONE;
         MessageBroker broker = new KeepingBroker();
-        Mono<Boolean> mail = adding(topicOf("mails", false, TimeSource.system()), broker, 1)
+        Mono<Boolean> mail = adding(topicOf("mails", TimeSource.system()), broker, 1)
                 .doOnNext(isKept -> usage = new Usage(published.size(), published.size()));
 
         assertThat(mail.repeat(10_002).filter(isKept -> isKept).count().block(LIMIT))
                 .isEqualTo(10_000);
-        assertThat(adding(topicOf("payouts", false, TimeSource.system()), broker, 1)
+        assertThat(adding(topicOf("payouts", TimeSource.system()), broker, 1)
                         .block(LIMIT))
                 .isTrue();
     }
 
     @Test
-    void a_database_can_keep_all_messages_and_then_reports_their_growth() {
+    void a_database_keeps_all_messages_and_reports_their_growth() {
         VirtualTimeScheduler clock = VirtualTimeScheduler.create();
-        Mono<Boolean> mail = adding(topicOf("mails", true, TimeSource.of(clock)), new KeepingBroker(), 1);
+        Mono<Boolean> mail = adding(topicOf("mails", TimeSource.of(clock)), new KeepingBroker(), 1);
         usage = new Usage(10_300, 1L << 30);
         try (LogLines log = new LogLines(DeadLetters.class)) {
             mail.repeat(1_099).blockLast(LIMIT);

@@ -5,11 +5,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
-import ch.qos.logback.classic.Level;
 import dev.inlay.InlayRuntime;
 import dev.inlay.codec.JsonCodec;
 import dev.inlay.component.ComponentContext;
-import dev.inlay.component.LogLines;
 import dev.inlay.internal.contract.ApplicationVersions;
 import dev.inlay.internal.contract.Contracts;
 import dev.inlay.internal.contract.Declaration;
@@ -58,7 +56,7 @@ class UnreadEventTests extends PubsubFixture implements RuleDirectory {
     record WithOtherName(int number, Method method) {}
 
     private final ApplicationVersions versions = new ApplicationVersions();
-    private final Contracts own = versions.create(false);
+    private final Contracts own = versions.create();
     private final List<MessageBroker.MessageHandler> handlers = new CopyOnWriteArrayList<>();
     private final List<Object> handled = new CopyOnWriteArrayList<>();
     private final CountingBroker broker = new CountingBroker();
@@ -155,7 +153,7 @@ class UnreadEventTests extends PubsubFixture implements RuleDirectory {
 
     /** Starts another version of the application, which is a later one if this instance has started. */
     private Contracts deploy(String entry, Type type) {
-        Contracts other = versions.create(true);
+        Contracts other = versions.create();
         other.declare(Declaration.of(WorkKind.LISTENER, entry).withValue(type), JsonCodec.standard());
         versions.publish(other);
         others = Map.of("pubsub/payments/app", Set.of(match));
@@ -260,7 +258,7 @@ class UnreadEventTests extends PubsubFixture implements RuleDirectory {
     @Test
     void aBrokerThatRefusesTheTopicBlocksTheSubscriptionOnlyForAMinute() {
         VirtualTimeScheduler clock = VirtualTimeScheduler.create();
-        OwnDeadLetterTopic topic = new OwnDeadLetterTopic(subscription(), false, TimeSource.of(clock));
+        OwnDeadLetterTopic topic = new OwnDeadLetterTopic(subscription(), TimeSource.of(clock));
         Mono<Boolean> adding = Mono.defer(() -> topic.add(broker, "", message(WALLET)));
         full = OwnDeadLetters.TOPIC;
 
@@ -277,7 +275,7 @@ class UnreadEventTests extends PubsubFixture implements RuleDirectory {
 
     @Test
     void aBrokerThatCannotCountGetsTheEventIfItKeepsDeadLetters() {
-        OwnDeadLetterTopic topic = new OwnDeadLetterTopic(subscription(), false, TimeSource.system());
+        OwnDeadLetterTopic topic = new OwnDeadLetterTopic(subscription(), TimeSource.system());
 
         assertThat(topic.add(new NotCountingBroker(), "", message(WALLET)).block(LIMIT))
                 .isTrue();
@@ -331,13 +329,10 @@ class UnreadEventTests extends PubsubFixture implements RuleDirectory {
     }
 
     @Test
-    void anEventOfAnotherVersionThatCannotBeKeptWaitsOnlyIfTheContractIsStrict() throws IOException {
+    void anEventOfAnotherVersionThatCannotBeKeptWaits() throws IOException {
         start("", "");
         useUpTheReserveInAFullTopic();
         stop(deploy(ENTRY, WithConstant.class));
-        delivery(WALLET).block(LIMIT);
-
-        own.setStrict(true);
 
         assertIsLeft(WALLET);
         delivery("{\"method\":\"CASH\"}").block(LIMIT);
@@ -346,7 +341,6 @@ class UnreadEventTests extends PubsubFixture implements RuleDirectory {
     @Test
     void aRenamedFieldIsNotReadAsZero() throws IOException {
         stop(deploy(ENTRY, WithOtherName.class));
-        own.setStrict(true);
         start("", "");
 
         delivery("{\"number\":7,\"method\":\"CARD\"}").block(LIMIT);
@@ -361,14 +355,12 @@ class UnreadEventTests extends PubsubFixture implements RuleDirectory {
         String withTip = "{\"order\":1,\"method\":\"CARD\",\"tip\":5}";
         start("", "");
         Contracts next = deploy(ENTRY, WithField.class);
-        delivery(withTip).block(LIMIT);
 
-        own.setStrict(true);
         assertIsLeft(withTip);
 
         stop(next);
         delivery(withTip).block(LIMIT);
-        assertThat(handled).hasSize(2);
+        assertThat(handled).hasSize(1);
         assertThat(published).isEmpty();
     }
 
@@ -378,12 +370,7 @@ class UnreadEventTests extends PubsubFixture implements RuleDirectory {
         stop(deploy(ENTRY + " if event.data.method == \"CASH\"", Object.class));
         start("", "");
         stop(deploy(ENTRY + " if " + IS_WALLET, WithConstant.class));
-        try (LogLines log = new LogLines(ListenerContract.class)) {
-            delivery(WALLET).then(delivery(WALLET)).block(LIMIT);
-            assertThat(log.at(Level.WARN)).singleElement().asString().contains("inlay.defaults=3");
-        }
 
-        own.setStrict(true);
         delivery("{\"method\":\"CASH\"}").block(LIMIT);
         assertThat(published).isEmpty();
         delivery(WALLET).block(LIMIT);
@@ -391,15 +378,12 @@ class UnreadEventTests extends PubsubFixture implements RuleDirectory {
     }
 
     @Test
-    void withAStrictContractTheDefaultRouteLeavesAnEventToAnInstanceWithARuleForIt() throws IOException {
+    void theDefaultRouteLeavesAnEventToAnInstanceWithARuleForIt() throws IOException {
         others = Map.of("pubsub/payments/app", Set.of("", "event.data.order == 1"));
         start("", "");
-        delivery(CARD).block(LIMIT);
-
-        own.setStrict(true);
 
         assertIsLeft(CARD);
-        assertThat(handled).hasSize(1);
+        assertThat(handled).isEmpty();
     }
 
     @Test

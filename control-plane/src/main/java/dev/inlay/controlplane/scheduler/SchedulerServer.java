@@ -170,7 +170,7 @@ final class SchedulerServer implements SmartLifecycle {
         return ExpiryCleanup.repeat(
                 TRIM_INTERVAL,
                 Mono.defer(() -> store.failedTriggers()
-                        .trim(JobKeys.FAILED, Retention.PER_METHOD, clock.time().now())
+                        .trim(JobKeys.FAILED, clock.time().now())
                         .then(
                                 store.isShared()
                                         ? Mono.empty()

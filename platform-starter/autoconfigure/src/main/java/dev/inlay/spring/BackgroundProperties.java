@@ -9,31 +9,21 @@ import org.springframework.util.unit.DataSize;
  * Settings of background work: jobs, reminders, listeners, bindings and activities.
  *
  * @param concurrency Maximum number of calls of one blocking method that this instance runs at a time for background
- *     work. Defaults to 64 for durable methods and with inlay.defaults=2.
+ *     work.
  * @param connections Maximum number of background calls that use database transactions at a time; 0 for no limit.
  *     Defaults to a share of the connection pool.
- * @param keepAlive Whether an application with background work keeps running without a web server. Defaults to false,
- *     but to true with inlay.defaults=2.
- * @param springAdvice Whether Inlay waits for an asynchronous method that returns nothing, and begins the transaction of an activity
- *     inside of the advice that precedes it. Defaults to false, but to true with inlay.defaults=2.
- * @param strict Whether a background method that the proxy of its bean cannot intercept stops the start. Otherwise it
- *     causes a warning. Defaults to false, but to true with inlay.defaults=2.
+ * @param keepAlive Whether an application with background work keeps running without a web server.
  * @param context Values of the caller's context that are stored with the work.
  */
 public record BackgroundProperties(
-        @Nullable Integer concurrency,
+        @DefaultValue("64") int concurrency,
         @Nullable Integer connections,
-        @Nullable Boolean keepAlive,
-        @Nullable Boolean springAdvice,
-        @Nullable Boolean strict,
+        @DefaultValue("true") boolean keepAlive,
         @DefaultValue Context context) {
-
-    static final BackgroundProperties DEFAULTS = new BackgroundProperties(
-            null, null, null, null, null, new Context(List.of(), List.of(), List.of(), DataSize.ofKilobytes(2)));
 
     /** @throws IllegalArgumentException if the concurrency is not positive, or the number of connections is negative */
     public BackgroundProperties {
-        if (concurrency != null && concurrency < 1) {
+        if (concurrency < 1) {
             throw new IllegalArgumentException("concurrency is " + concurrency + " (expected: at least 1)");
         }
         if (connections != null && connections < 0) {

@@ -1,6 +1,5 @@
 package dev.inlay.spring;
 
-import dev.inlay.component.internal.ClusterDefaults;
 import java.time.Duration;
 import java.time.temporal.ChronoUnit;
 import java.util.List;
@@ -53,13 +52,8 @@ import org.springframework.util.unit.DataSize;
  *     application if the application has a mapper or a web stack of its own, otherwise to standard.
  * @param cluster Settings of the cluster that several instances form through their database, without a control plane.
  * @param workflows Settings of workflows.
- * @param defaults Version of the defaults of other properties: from 1, the original ones, to 3, which is recommended. A property
- *     that the application sets keeps its value.
- * @param exactJson Whether values in state, actors, events, calls and jobs are read with the offsets of their times, the order of
- *     their sets, and flags such as isPaid. Defaults to false, but to true with inlay.defaults=2.
  * @param jobs Settings of jobs.
  * @param background Settings of background work: jobs, reminders, listeners, bindings and activities.
- * @param contract Settings for stored work that meets changed code.
  * @param start Settings of the start.
  */
 @ConfigurationProperties("inlay")
@@ -89,15 +83,9 @@ public record InlayProperties(
         @Nullable Mapper jsonMapper,
         @DefaultValue Cluster cluster,
         @DefaultValue Workflows workflows,
-        @DefaultValue("1") int defaults,
-        @Nullable Boolean exactJson,
         @DefaultValue @NestedConfigurationProperty JobProperties jobs,
         @DefaultValue @NestedConfigurationProperty BackgroundProperties background,
-        @DefaultValue @NestedConfigurationProperty ContractProperties contract,
         @DefaultValue @NestedConfigurationProperty StartProperties start) {
-
-    @ConstructorBinding
-    public InlayProperties {}
 
     /** The mappers that can write JSON. */
     public enum Mapper {
@@ -105,334 +93,6 @@ public record InlayProperties(
         APPLICATION,
         /** Inlay's own, see {@link dev.inlay.codec.JsonCodec#standard()}. */
         STANDARD
-    }
-
-    /** Properties with the default settings of the contract and of the start. */
-    public InlayProperties(
-            boolean enabled,
-            boolean isolated,
-            @Nullable String appId,
-            @Nullable String namespace,
-            List<String> resourcesPaths,
-            List<String> configPaths,
-            Map<String, Component> components,
-            State state,
-            Pubsub pubsub,
-            Invoke invoke,
-            Actors actors,
-            Outbox outbox,
-            Inbox inbox,
-            @Nullable NameResolution nameResolution,
-            @Nullable Integer internalGrpcPort,
-            @Nullable String hostAddress,
-            Api api,
-            Kubernetes kubernetes,
-            DataSize maxBodySize,
-            Duration shutdownGrace,
-            Duration healthTimeout,
-            Duration shutdownDelay,
-            @Nullable Mapper jsonMapper,
-            Cluster cluster,
-            Workflows workflows,
-            int defaults,
-            @Nullable Boolean exactJson,
-            JobProperties jobs,
-            BackgroundProperties background) {
-        this(
-                enabled,
-                isolated,
-                appId,
-                namespace,
-                resourcesPaths,
-                configPaths,
-                components,
-                state,
-                pubsub,
-                invoke,
-                actors,
-                outbox,
-                inbox,
-                nameResolution,
-                internalGrpcPort,
-                hostAddress,
-                api,
-                kubernetes,
-                maxBodySize,
-                shutdownGrace,
-                healthTimeout,
-                shutdownDelay,
-                jsonMapper,
-                cluster,
-                workflows,
-                defaults,
-                exactJson,
-                jobs,
-                background,
-                ContractProperties.DEFAULTS,
-                StartProperties.DEFAULTS);
-    }
-
-    /** Properties with version 1 of the defaults. */
-    public InlayProperties(
-            boolean enabled,
-            boolean isolated,
-            @Nullable String appId,
-            @Nullable String namespace,
-            List<String> resourcesPaths,
-            List<String> configPaths,
-            Map<String, Component> components,
-            State state,
-            Pubsub pubsub,
-            Invoke invoke,
-            Actors actors,
-            Outbox outbox,
-            Inbox inbox,
-            @Nullable NameResolution nameResolution,
-            @Nullable Integer internalGrpcPort,
-            @Nullable String hostAddress,
-            Api api,
-            Kubernetes kubernetes,
-            DataSize maxBodySize,
-            Duration shutdownGrace,
-            Duration healthTimeout,
-            Duration shutdownDelay,
-            @Nullable Mapper jsonMapper,
-            Cluster cluster,
-            Workflows workflows) {
-        this(
-                enabled,
-                isolated,
-                appId,
-                namespace,
-                resourcesPaths,
-                configPaths,
-                components,
-                state,
-                pubsub,
-                invoke,
-                actors,
-                outbox,
-                inbox,
-                nameResolution,
-                internalGrpcPort,
-                hostAddress,
-                api,
-                kubernetes,
-                maxBodySize,
-                shutdownGrace,
-                healthTimeout,
-                shutdownDelay,
-                jsonMapper,
-                cluster,
-                workflows,
-                1,
-                null,
-                JobProperties.DEFAULTS,
-                BackgroundProperties.DEFAULTS);
-    }
-
-    /** Properties with the default settings of workflows. */
-    public InlayProperties(
-            boolean enabled,
-            boolean isolated,
-            @Nullable String appId,
-            @Nullable String namespace,
-            List<String> resourcesPaths,
-            List<String> configPaths,
-            Map<String, Component> components,
-            State state,
-            Pubsub pubsub,
-            Invoke invoke,
-            Actors actors,
-            Outbox outbox,
-            Inbox inbox,
-            @Nullable NameResolution nameResolution,
-            @Nullable Integer internalGrpcPort,
-            @Nullable String hostAddress,
-            Api api,
-            Kubernetes kubernetes,
-            DataSize maxBodySize,
-            Duration shutdownGrace,
-            Duration healthTimeout,
-            Duration shutdownDelay,
-            @Nullable Mapper jsonMapper,
-            Cluster cluster) {
-        this(
-                enabled,
-                isolated,
-                appId,
-                namespace,
-                resourcesPaths,
-                configPaths,
-                components,
-                state,
-                pubsub,
-                invoke,
-                actors,
-                outbox,
-                inbox,
-                nameResolution,
-                internalGrpcPort,
-                hostAddress,
-                api,
-                kubernetes,
-                maxBodySize,
-                shutdownGrace,
-                healthTimeout,
-                shutdownDelay,
-                jsonMapper,
-                cluster,
-                new Workflows(false, null, Map.of()));
-    }
-
-    /** Properties without a cluster. */
-    public InlayProperties(
-            boolean enabled,
-            boolean isolated,
-            @Nullable String appId,
-            @Nullable String namespace,
-            List<String> resourcesPaths,
-            List<String> configPaths,
-            Map<String, Component> components,
-            State state,
-            Pubsub pubsub,
-            Invoke invoke,
-            Actors actors,
-            Outbox outbox,
-            Inbox inbox,
-            @Nullable NameResolution nameResolution,
-            @Nullable Integer internalGrpcPort,
-            @Nullable String hostAddress,
-            Api api,
-            Kubernetes kubernetes,
-            DataSize maxBodySize,
-            Duration shutdownGrace,
-            Duration healthTimeout,
-            Duration shutdownDelay,
-            @Nullable Mapper jsonMapper) {
-        this(
-                enabled,
-                isolated,
-                appId,
-                namespace,
-                resourcesPaths,
-                configPaths,
-                components,
-                state,
-                pubsub,
-                invoke,
-                actors,
-                outbox,
-                inbox,
-                nameResolution,
-                internalGrpcPort,
-                hostAddress,
-                api,
-                kubernetes,
-                maxBodySize,
-                shutdownGrace,
-                healthTimeout,
-                shutdownDelay,
-                jsonMapper,
-                new Cluster(null, Duration.ofSeconds(5), null, Map.of(), true));
-    }
-
-    /** Properties with the default JSON mapper. */
-    public InlayProperties(
-            boolean enabled,
-            boolean isolated,
-            @Nullable String appId,
-            @Nullable String namespace,
-            List<String> resourcesPaths,
-            List<String> configPaths,
-            Map<String, Component> components,
-            State state,
-            Pubsub pubsub,
-            Invoke invoke,
-            Actors actors,
-            Outbox outbox,
-            Inbox inbox,
-            @Nullable NameResolution nameResolution,
-            @Nullable Integer internalGrpcPort,
-            @Nullable String hostAddress,
-            Api api,
-            Kubernetes kubernetes,
-            DataSize maxBodySize,
-            Duration shutdownGrace,
-            Duration healthTimeout,
-            Duration shutdownDelay) {
-        this(
-                enabled,
-                isolated,
-                appId,
-                namespace,
-                resourcesPaths,
-                configPaths,
-                components,
-                state,
-                pubsub,
-                invoke,
-                actors,
-                outbox,
-                inbox,
-                nameResolution,
-                internalGrpcPort,
-                hostAddress,
-                api,
-                kubernetes,
-                maxBodySize,
-                shutdownGrace,
-                healthTimeout,
-                shutdownDelay,
-                null);
-    }
-
-    /** Properties without a shutdown delay. */
-    public InlayProperties(
-            boolean enabled,
-            boolean isolated,
-            @Nullable String appId,
-            @Nullable String namespace,
-            List<String> resourcesPaths,
-            List<String> configPaths,
-            Map<String, Component> components,
-            State state,
-            Pubsub pubsub,
-            Invoke invoke,
-            Actors actors,
-            Outbox outbox,
-            Inbox inbox,
-            @Nullable NameResolution nameResolution,
-            @Nullable Integer internalGrpcPort,
-            @Nullable String hostAddress,
-            Api api,
-            Kubernetes kubernetes,
-            DataSize maxBodySize,
-            Duration shutdownGrace,
-            Duration healthTimeout) {
-        this(
-                enabled,
-                isolated,
-                appId,
-                namespace,
-                resourcesPaths,
-                configPaths,
-                components,
-                state,
-                pubsub,
-                invoke,
-                actors,
-                outbox,
-                inbox,
-                nameResolution,
-                internalGrpcPort,
-                hostAddress,
-                api,
-                kubernetes,
-                maxBodySize,
-                shutdownGrace,
-                healthTimeout,
-                Duration.ZERO);
     }
 
     /**
@@ -467,7 +127,7 @@ public record InlayProperties(
      * @param transactional Whether calls of the StateClient bean and of repositories to the default store take part in the caller's
      *     JDBC, JPA or R2DBC transaction. The store must be a state.postgresql or state.mysql in the database of that transaction.
      * @param prefixNewTables Whether a state store in PostgreSQL creates the tables inlay_state and inlay_metadata, instead of state
-     *     and dapr_metadata. Tables that exist are used under either name. Defaults to false, but to true with inlay.defaults=2.
+     *     and dapr_metadata. Tables that exist are used under either name.
      */
     public record State(
             @DefaultValue("statestore") String defaultStore,
@@ -475,27 +135,7 @@ public record InlayProperties(
             @Nullable String path,
             @DefaultValue Map<String, String> metadata,
             @DefaultValue("false") boolean transactional,
-            @DefaultValue("false") boolean prefixNewTables) {
-
-        @ConstructorBinding
-        public State {}
-
-        /** Settings of a store whose new tables have Dapr's names. */
-        public State(
-                String defaultStore,
-                @Nullable Boolean embedded,
-                @Nullable String path,
-                Map<String, String> metadata,
-                boolean transactional) {
-            this(defaultStore, embedded, path, metadata, transactional, false);
-        }
-
-        /** Settings of a store that takes no part in transactions. */
-        public State(
-                String defaultStore, @Nullable Boolean embedded, @Nullable String path, Map<String, String> metadata) {
-            this(defaultStore, embedded, path, metadata, false);
-        }
-    }
+            @DefaultValue("true") boolean prefixNewTables) {}
 
     /**
      * Settings of publish/subscribe.
@@ -505,28 +145,11 @@ public record InlayProperties(
      * @param listener Settings of all methods with @Topic.
      * @param listeners Settings by the id of a @Topic, which defaults to the name of its topic. They override those of all
      *     methods.
-     * @param keepAllUndeliverable Whether SQLite, PostgreSQL and MySQL keep any number of events that @Topic methods cannot read.
-     *     Otherwise the topic inlay-undeliverable has a limit. Defaults to false, but to true with inlay.defaults=3.
      */
     public record Pubsub(
             @Nullable Boolean embedded,
             @DefaultValue Listener listener,
-            @DefaultValue Map<String, Listener> listeners,
-            @Nullable Boolean keepAllUndeliverable) {
-
-        @ConstructorBinding
-        public Pubsub {}
-
-        /** Settings with the limit for events that cannot be read. */
-        public Pubsub(@Nullable Boolean embedded, Listener listener, Map<String, Listener> listeners) {
-            this(embedded, listener, listeners, null);
-        }
-
-        /** Settings without any for listeners. */
-        public Pubsub(@Nullable Boolean embedded) {
-            this(embedded, new Listener(null, new Retry(null, null, null, null)), Map.of());
-        }
-    }
+            @DefaultValue Map<String, Listener> listeners) {}
 
     /**
      * Settings of the methods for a topic.
@@ -652,8 +275,7 @@ public record InlayProperties(
      *     instance copies state, actors, workflows, jobs and waiting events into the cluster before it starts, once. Nothing is moved
      *     by default.
      * @param calls How the calls of actors and workflows travel between the instances: over the network, through the database, or, with auto,
-     *     through the database only where connections fail. With database, no internal port opens. Defaults to network, but to auto with
-     *     inlay.defaults=3.
+     *     through the database only where connections fail. With database, no internal port opens. Defaults to auto, but to network with Redis.
      */
     public record Cluster(
             @Nullable Store store,
@@ -664,57 +286,7 @@ public record InlayProperties(
             @DefaultValue("30s") Duration initTimeout,
             @DefaultValue("host") Role role,
             @Nullable Source moveFrom,
-            @DefaultValue("network") Calls calls) {
-
-        /** Binds the properties. */
-        @ConstructorBinding
-        public Cluster {}
-
-        /** Settings with calls over the network. */
-        public Cluster(
-                @Nullable Store store,
-                Duration lease,
-                @Nullable String sslBundle,
-                Map<String, String> metadata,
-                boolean member,
-                Duration initTimeout,
-                Role role,
-                @Nullable Source moveFrom) {
-            this(store, lease, sslBundle, metadata, member, initTimeout, role, moveFrom, Calls.NETWORK);
-        }
-
-        /** Settings that move no data. */
-        public Cluster(
-                @Nullable Store store,
-                Duration lease,
-                @Nullable String sslBundle,
-                Map<String, String> metadata,
-                boolean member,
-                Duration initTimeout,
-                Role role) {
-            this(store, lease, sslBundle, metadata, member, initTimeout, role, null);
-        }
-
-        /** Settings of a host. */
-        public Cluster(
-                @Nullable Store store,
-                Duration lease,
-                @Nullable String sslBundle,
-                Map<String, String> metadata,
-                boolean member,
-                Duration initTimeout) {
-            this(store, lease, sslBundle, metadata, member, initTimeout, Role.HOST);
-        }
-
-        /** Settings with the default init timeout. */
-        public Cluster(
-                @Nullable Store store,
-                Duration lease,
-                @Nullable String sslBundle,
-                Map<String, String> metadata,
-                boolean member) {
-            this(store, lease, sslBundle, metadata, member, ClusterDefaults.INIT_TIMEOUT);
-        }
+            @Nullable Calls calls) {
 
         /** How the calls of actors and workflows travel between the instances of one application. */
         public enum Calls {
@@ -763,33 +335,14 @@ public record InlayProperties(
      *     application uses Flyway or Liquibase, and for databases that are not the primary one.
      * @param pollInterval Longest interval to look for events of other instances. It is shorter while such events keep coming.
      * @param jobs Whether jobs that are scheduled or deleted in a database transaction are changed through the outbox, after the
-     *     commit. Otherwise they are changed at once. With inlay.defaults=2, defaults to true in databases that have the
-     *     table of the outbox.
-     * @param orderedJobs Whether a change of a job outside a transaction is stored behind the committed changes of that job that still
-     *     wait in the outbox. Otherwise it can overtake them. Defaults to false, but to true with inlay.defaults=2.
+     *     commit. Otherwise they are changed at once. Defaults to true in databases that have the table of the outbox.
      */
     public record Outbox(
             @DefaultValue("true") boolean enabled,
             @DefaultValue("inlay_outbox") String table,
             @Nullable Boolean createTables,
             @DefaultValue("200ms") Duration pollInterval,
-            @DefaultValue("false") boolean jobs,
-            @Nullable Boolean orderedJobs) {
-
-        @ConstructorBinding
-        public Outbox {}
-
-        /** Settings without an order for the changes of jobs outside transactions. */
-        public Outbox(
-                boolean enabled, String table, @Nullable Boolean createTables, Duration pollInterval, boolean jobs) {
-            this(enabled, table, createTables, pollInterval, jobs, null);
-        }
-
-        /** Settings for events only. */
-        public Outbox(boolean enabled, String table, @Nullable Boolean createTables, Duration pollInterval) {
-            this(enabled, table, createTables, pollInterval, false);
-        }
-    }
+            @Nullable Boolean jobs) {}
 
     /**
      * Settings of the inbox.
@@ -903,75 +456,33 @@ public record InlayProperties(
      * @param retention How long a workflow is kept after its end. Then it is purged, and its id is free. By default it is kept until
      *     it is purged by a call. Applies to workflows that end afterwards, and with WorkflowClient.applyRetention() to earlier ones.
      * @param queues Queues of workflow classes by name.
-     * @param strict Whether an argument that would not arrive as it was sent is refused, and whether an unreadable type, an
-     *     annotation without an effect or a catch block that cannot run stops the start. Otherwise these cause warnings. Defaults
-     *     to false, but to true with inlay.defaults=2.
-     * @param interruptActivities Whether a running attempt of an activity is interrupted when its workflow is cancelled, fails or
-     *     ends. Defaults to false, but to true with inlay.defaults=2.
      * @param activityStopTimeout How long a workflow waits for the method of a timed-out attempt to return before it retries or
-     *     compensates. Defaults to no wait, but to 5m with inlay.defaults=2.
-     * @param compactHistory Whether the events of a step are stored in one row instead of one row each, which saves writes and space. Enable it
-     *     when no instance of 89d4ba38 and no daprd will run these workflows any more, because they cannot read such a history.
-     *     Defaults to true with inlay.defaults=3, unless dapr-reminders is true.
-     * @param exclusiveHandlers Whether a signal or update method that waits for an activity or a child keeps the next one waiting.
-     *     Defaults to false, but to true with inlay.defaults=3.
-     * @param strictRuns Whether a workflow stalls when its code waits with a lock of the JDK, or has a catch block for the exception of
-     *     an activity that has failed. Otherwise these cause warnings. It also gives each function of async and each signal or update
-     *     method a thread of its own. Defaults to false, but to true with inlay.defaults=3.
+     *     compensates.
+     * @param compactHistory Whether the events of a step are stored in one row instead of one row each, which saves writes and space.
+     *     daprd cannot read such a history. Defaults to true, unless dapr-reminders is true.
      */
     public record Workflows(
             @DefaultValue("false") boolean daprReminders,
             @DurationUnit(ChronoUnit.DAYS) @Nullable Duration retention,
             @DefaultValue Map<String, WorkflowQueue> queues,
-            @Nullable Boolean strict,
-            @Nullable Boolean interruptActivities,
-            @Nullable Duration activityStopTimeout,
-            @DefaultValue("false") boolean compactHistory,
-            @Nullable Boolean exclusiveHandlers,
-            @Nullable Boolean strictRuns) {
+            @DefaultValue("5m") Duration activityStopTimeout,
+            @Nullable Boolean compactHistory) {
 
         /** @throws IllegalArgumentException if the retention is not positive, the timeout is negative, or the settings contradict each other */
-        @ConstructorBinding
         public Workflows {
             if (retention != null && retention.compareTo(Duration.ZERO) <= 0) {
                 throw new IllegalArgumentException("retention is " + retention
                         + " (expected: a positive duration such as 30d, or no value to keep workflows)");
             }
-            if (activityStopTimeout != null && activityStopTimeout.isNegative()) {
+            if (activityStopTimeout.isNegative()) {
                 throw new IllegalArgumentException("activity-stop-timeout is " + activityStopTimeout
                         + " (expected: a duration such as 5m, or 0s for no wait)");
             }
-            if (compactHistory && daprReminders) {
+            if (Boolean.TRUE.equals(compactHistory) && daprReminders) {
                 throw new IllegalArgumentException(
                         "compact-history and dapr-reminders are both true, but daprd cannot read a compact history"
                                 + " (expected: only one of them)");
             }
-        }
-
-        /** Settings with version 1 of the defaults. */
-        public Workflows(boolean daprReminders, @Nullable Duration retention, Map<String, WorkflowQueue> queues) {
-            this(daprReminders, retention, queues, null, null, null, false);
-        }
-
-        /** Settings without those that version 3 of the defaults changes. */
-        public Workflows(
-                boolean daprReminders,
-                @Nullable Duration retention,
-                Map<String, WorkflowQueue> queues,
-                @Nullable Boolean strict,
-                @Nullable Boolean interruptActivities,
-                @Nullable Duration activityStopTimeout,
-                boolean compactHistory) {
-            this(
-                    daprReminders,
-                    retention,
-                    queues,
-                    strict,
-                    interruptActivities,
-                    activityStopTimeout,
-                    compactHistory,
-                    null,
-                    null);
         }
     }
 

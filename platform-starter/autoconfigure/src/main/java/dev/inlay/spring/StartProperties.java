@@ -1,31 +1,30 @@
 package dev.inlay.spring;
 
-import dev.inlay.spring.internal.VersionedDefaults;
 import org.jspecify.annotations.Nullable;
+import org.springframework.boot.context.properties.bind.DefaultValue;
 import org.springframework.core.env.Environment;
 
 /**
  * Settings of the start.
  *
- * @param port When the port for calls from other instances opens: always, or when-needed. Set always in an application that other
- *     applications call. Defaults to always, but to when-needed with inlay.defaults=3.
+ * @param port When the port for calls from other instances opens: always, or when-needed. Defaults to when-needed in a cluster,
+ *     otherwise to always.
  * @param components Which of the default components a start initializes: all, or when-needed to leave the broker and the lock store
- *     to their first use, unless beans use them. Defaults to all, but to when-needed with inlay.defaults=3.
- * @param log What a start logs at the level INFO: its steps, or only a summary. Defaults to steps, but to summary with
- *     inlay.defaults=3.
+ *     to their first use, unless beans use them.
+ * @param log What a start logs at the level INFO: its steps, or only a summary.
  */
 public record StartProperties(
         @Nullable Port port,
-        @Nullable Components components,
-        @Nullable Log log) {
-
-    static final StartProperties DEFAULTS = new StartProperties(null, null, null);
+        @DefaultValue("when-needed") Components components,
+        @DefaultValue("summary") Log log) {
 
     /** A guess, for savings that must be decided before the properties are bound. */
     static boolean mayKeepPortClosed(Environment environment) {
         try {
-            String port = VersionedDefaults.predict(environment, "inlay.start.port");
-            return (port != null && !port.strip().equalsIgnoreCase("always"))
+            String port = environment.getProperty("inlay.start.port");
+            return (port == null
+                            ? environment.containsProperty("inlay.cluster.store")
+                            : !port.strip().equalsIgnoreCase("always"))
                     || "database".equalsIgnoreCase(environment.getProperty("inlay.cluster.calls"));
         } catch (IllegalArgumentException unresolvedPlaceholder) {
             // A source that Spring reads later may have its value.

@@ -92,10 +92,10 @@ public final class AdmittedCall {
     /** Blocks until a transaction may begin. A call that has a connection never waits for another, which could be a deadlock. */
     public void beforeTransaction(ConnectionShare share, Object begun) {
         int depth = noteBegin(share, begun);
-        if (depth > methodCalls.connectionsPerCall && methodCalls.limits.isFirm()) {
+        if (depth > methodCalls.connectionsPerCall) {
             admission.needsConnections(this, depth);
         }
-        if (connection != null || !share.appliesTo(methodCalls.limits) || Schedulers.isInNonBlockingThread()) {
+        if (connection != null || Schedulers.isInNonBlockingThread()) {
             return;
         }
         Mono<Void> granted;

@@ -46,16 +46,14 @@ public final class BackgroundMethod {
     /** See {@link MethodInvoker#capacity}. */
     public int capacity() {
         int places = methodCalls.limits.concurrency() == Integer.MAX_VALUE
-                ? MethodLimits.ORIGINAL
+                ? MethodLimits.MAX_CAPACITY
                 : methodCalls.limits.concurrency();
         WorkerLimit workers = methodCalls.limits.workers();
         if (workers != null) {
             places = Math.min(places, workers.limit);
         }
         ConnectionShare share = methodCalls.connections;
-        return share == null
-                ? places
-                : Math.min(places, methodCalls.limits.isFirm() ? share.limit : Math.max(share.limit, share.poolSize));
+        return share == null ? places : Math.min(places, share.limit);
     }
 
     /** See {@link MethodInvoker#currentCapacity}. */

@@ -21,7 +21,6 @@ final class MethodCalls {
     int running;
     int awaiting;
     int held;
-    boolean hasWarned;
 
     /** The most transactions that one call has had at once in one pool. */
     volatile int connectionsPerCall = 1;
@@ -30,9 +29,8 @@ final class MethodCalls {
 
     /** @param window null if the method is never held back for the sake of a pool */
     MethodCalls(MethodLimits limits, @Nullable ConcurrencyWindow window) {
-        ConnectionShare declared = limits.connections();
         this.limits = limits;
-        this.connections = declared != null && declared.appliesTo(limits) ? declared : null;
+        this.connections = limits.connections();
         this.window = window;
     }
 

@@ -8,7 +8,6 @@ import org.jspecify.annotations.Nullable;
  * @param concurrency the most calls at a time
  * @param takesThread whether a call occupies a platform thread
  * @param connections null unless the method itself is transactional
- * @param isFirm false if the method was written without limits, which therefore give way where they could stop it
  * @param workers null unless the method shares a limit with other methods
  */
 public record MethodLimits(
@@ -16,12 +15,11 @@ public record MethodLimits(
         int concurrency,
         boolean takesThread,
         @Nullable ConnectionShare connections,
-        boolean isFirm,
         @Nullable WorkerLimit workers) {
 
-    /** The concurrency with the latest defaults. */
+    /** The default concurrency. */
     public static final int RECOMMENDED = 64;
 
-    /** The concurrency on platform threads with the original defaults. */
-    public static final int ORIGINAL = 1000;
+    /** How many calls a method without a limit asks for at a time. */
+    static final int MAX_CAPACITY = 1000;
 }

@@ -2,15 +2,11 @@ package dev.inlay.internal.call;
 
 import dev.inlay.time.TimeSource;
 import dev.inlay.time.internal.Handoff;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
-import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 import reactor.core.publisher.Mono;
 import reactor.core.publisher.Sinks;
 
@@ -20,16 +16,13 @@ import reactor.core.publisher.Sinks;
  */
 public final class WorkAdmission {
 
-    private static final int SHARED_THREADS = 2 * MethodLimits.ORIGINAL;
+    private static final int SHARED_THREADS = 2000;
 
     /** The size of a pool for admitted calls. It has room for the guaranteed threads, and for calls that outlive their timeout. */
     public static final int MAX_THREADS = 2 * SHARED_THREADS;
 
     /** What a method gets even if the others have all shared threads. */
     private static final int GUARANTEED_THREADS = 16;
-
-    private static final Duration STALL = Duration.ofSeconds(10);
-    private static final Logger LOG = LoggerFactory.getLogger(WorkAdmission.class);
 
     private final TimeSource time;
 
@@ -55,7 +48,7 @@ public final class WorkAdmission {
     }
 
     synchronized MethodCalls add(MethodLimits limits) {
-        boolean mayBeHeldBack = limits.isFirm() && limits.concurrency() < Integer.MAX_VALUE;
+        boolean mayBeHeldBack = limits.concurrency() < Integer.MAX_VALUE;
         return new MethodCalls(limits, pools != null && mayBeHeldBack ? pools.newWindow(limits) : null);
     }
 
@@ -92,9 +85,6 @@ public final class WorkAdmission {
         call.request = request;
         methodCalls.requests.add(request);
         backlog.add(methodCalls);
-        if (connections != null && !methodCalls.limits.isFirm()) {
-            watch(connections);
-        }
         return Handoff.fromCaller(request.granted().asMono(), time.detachedScheduler());
     }
 
@@ -102,7 +92,7 @@ public final class WorkAdmission {
         MethodCalls methodCalls = call.methodCalls;
         return (call.hasPlace || hasPlace(methodCalls))
                 && (connections == null
-                        || connections.hasRoom(methodCalls.limits, methodCalls.held, methodCalls.connectionsPerCall));
+                        || connections.hasRoom(methodCalls.held, methodCalls.connectionsPerCall));
     }
 
     private boolean hasPlace(MethodCalls methodCalls) {
@@ -127,18 +117,6 @@ public final class WorkAdmission {
         count(call, 1);
         if (pools != null) {
             pools.started(methodCalls);
-        }
-        if (methodCalls.running > MethodLimits.RECOMMENDED
-                && methodCalls.limits.takesThread()
-                && !methodCalls.limits.isFirm()
-                && !methodCalls.hasWarned) {
-            methodCalls.hasWarned = true;
-            time.detachedScheduler()
-                    .schedule(() -> LOG.warn(
-                            "More than {} calls of {} run at a time, and may take the memory and the connections that requests need"
-                                    + " (cure: set inlay.defaults=2 or inlay.background.concurrency)",
-                            MethodLimits.RECOMMENDED,
-                            methodCalls.limits.name()));
         }
     }
 
@@ -172,11 +150,6 @@ public final class WorkAdmission {
             withdrawn = call.request;
             if (withdrawn != null) {
                 remove(withdrawn);
-            }
-            ConnectionShare share = call.connection;
-            if (share != null) {
-                share.releases++;
-                share.isStalled = false;
             }
             call.connection = null;
             call.transaction = null;
@@ -270,42 +243,5 @@ public final class WorkAdmission {
     private static boolean precedes(Request one, Request other) {
         int byPriority = Integer.compare(one.call().priority, other.call().priority);
         return byPriority == 0 ? one.share() < other.share() : byPriority > 0;
-    }
-
-    /** Transactions may wait for each other in a way that cannot be seen, and have worked with the whole pool. */
-    private void watch(ConnectionShare share) {
-        if (!share.isWatched) {
-            share.isWatched = true;
-            long releases = share.releases;
-            time.uncontrolled()
-                    .detachedScheduler()
-                    .schedule(() -> checkProgress(share, releases), STALL.toMillis(), TimeUnit.MILLISECONDS);
-        }
-    }
-
-    private void checkProgress(ConnectionShare share, long earlierReleases) {
-        List<Request> granted;
-        boolean warns;
-        synchronized (this) {
-            share.isWatched = false;
-            if (backlog.stream()
-                    .noneMatch(methodCalls ->
-                            share.equals(methodCalls.requests.first().connections()))) {
-                return;
-            }
-            share.isStalled = share.releases == earlierReleases;
-            granted = grant();
-            warns = !granted.isEmpty() && !share.hasWarned;
-            share.hasWarned |= warns;
-            watch(share);
-        }
-        if (warns) {
-            LOG.warn(
-                    "No transaction of background work has ended for {} seconds. In case they wait for each other, {} now also gets the"
-                            + " connections that were left to requests (cure: set inlay.defaults=2 or inlay.background.connections)",
-                    STALL.toSeconds(),
-                    granted.get(0).call().methodCalls.limits.name());
-        }
-        signal(granted);
     }
 }

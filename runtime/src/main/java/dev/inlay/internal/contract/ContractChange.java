@@ -15,7 +15,7 @@ public record ContractChange(String entry, List<Harm> harms, List<String> harmle
     /**
      * Each text is a clause.
      *
-     * @param waits whether stored work may wait for the cure, if the contract is strict
+     * @param waits whether stored work may wait for the cure
      */
     public record Harm(String change, String effect, String cure, boolean waits) {}
 

@@ -11,8 +11,6 @@ import org.jspecify.annotations.Nullable;
 /** Predicts what a deployment does to stored work, from the differences by which {@link ContractReader} will decide. Pure. */
 public final class ContractComparison {
 
-    private static final String WAITS_IF_STRICT = ", so with inlay.defaults=3 it waits";
-
     private ContractComparison() {}
 
     /** The changed entries, in the order of their keys. */
@@ -134,14 +132,14 @@ public final class ContractComparison {
             case RENAMED ->
                 new Harm(
                         field + " is gone, and the code has " + difference.quotedOthers() + " instead",
-                        "stored work would run without its value" + WAITS_IF_STRICT,
+                        "stored work would run without its value, so it waits",
                         cure,
                         true);
             case RETYPED ->
                 new Harm(
                         difference.place() + " has changed from " + difference.name() + " to "
                                 + difference.others().get(0),
-                        "stored work whose value does not fit would get another value" + WAITS_IF_STRICT,
+                        "stored work whose value does not fit would get another value, so it waits",
                         cure,
                         true);
             case UNKNOWN_CONSTANT, UNKNOWN_SUBTYPE ->

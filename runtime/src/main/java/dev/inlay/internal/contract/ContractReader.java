@@ -182,10 +182,6 @@ public final class ContractReader {
     private void cannotKeep(Difference field) {
         String reason = field.problem() + " and cannot keep in an element that it has changed or moved";
         String cure = "deploy the newer version, which has stored it; " + field.cure();
-        if (!contracts.isStrict()) {
-            contracts.reports().misreads(entry(), reason, cure);
-            return;
-        }
         NotUnderstoodException refusal = new NotUnderstoodException(entry().key(), reason, cure, false, true);
         contracts.reports().waits(entry(), refusal);
         throw refusal;
@@ -260,16 +256,11 @@ public final class ContractReader {
                 ? "complete the deployment of the newer version, which is running"
                 : cureFor(reading, difference);
         boolean isOptional = misfit.harm() == Harm.LOSS && kind.readsInPart();
-        if (misfit.harm() == Harm.UNREADABLE
-                || (hasPeer && !kind.failsCalls())
-                || (contracts.isStrict() && !isOptional)) {
-            boolean dropsOnly = misfit.harm() == Harm.LOSS && difference.type() == Difference.Type.REMOVED;
-            return new NotUnderstoodException(entry().key(), difference.problem(), cure, hasPeer, dropsOnly);
+        if (isOptional && (!hasPeer || kind.failsCalls())) {
+            return null;
         }
-        if (!isOptional) {
-            contracts.reports().misreads(entry(), difference.problem(), cure);
-        }
-        return null;
+        boolean dropsOnly = misfit.harm() == Harm.LOSS && difference.type() == Difference.Type.REMOVED;
+        return new NotUnderstoodException(entry().key(), difference.problem(), cure, hasPeer, dropsOnly);
     }
 
     /** A peer that is older than the writer would miss a field as well, and give the work back. */

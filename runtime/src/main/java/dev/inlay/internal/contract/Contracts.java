@@ -41,7 +41,6 @@ public final class Contracts {
     private volatile Set<String> running = Set.of();
     private volatile @Nullable Parts parts;
     private volatile boolean isPublished;
-    private volatile boolean isStrict;
 
     /** Created on demand, so that an application without stored work does not pay for them. */
     private record Parts(Shapes shapes, SharedHistory history, WaitReports reports) {}
@@ -88,15 +87,6 @@ public final class Contracts {
     /** @param listener gets all known versions, the oldest first, whenever there is news. It must not block */
     public void onHistory(Consumer<List<ContractEntry>> listener) {
         historyListener = listener;
-    }
-
-    /** Whether work also waits where a correct program might want it to run. Is set before the instance serves. */
-    public boolean isStrict() {
-        return isStrict;
-    }
-
-    public void setStrict(boolean isStrict) {
-        this.isStrict = isStrict;
     }
 
     /**

@@ -50,7 +50,7 @@ public final class NewerFields {
     /**
      * The same fields in a value that this code has changed.
      *
-     * @throws NotUnderstoodException if it is not certain where they belong, and the contract is strict
+     * @throws NotUnderstoodException if it is not certain where they belong
      */
     public NewerFields in(byte[] changed) {
         Merge merge = new Merge();

@@ -4,15 +4,13 @@ import dev.inlay.time.TimeSource;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Logs and lists the work that waits, and warns of work that is misread. Each cause counts once, however much work it concerns. Thread-safe. */
+/** Logs and lists the work that waits. Each cause counts once, however much work it concerns. Thread-safe. */
 final class WaitReports {
 
     private static final Logger LOG = LoggerFactory.getLogger(Contracts.class);
@@ -29,7 +27,6 @@ final class WaitReports {
     private final TimeSource time;
     private final Map<String, WaitingWork> waits = new LinkedHashMap<>();
     private final Map<String, Instant> warnings = new HashMap<>();
-    private final Set<String> misread = new HashSet<>();
 
     WaitReports(TimeSource time) {
         this.time = time;
@@ -63,16 +60,6 @@ final class WaitReports {
                 .isAfter(now)) {
             warnings.put(key, now);
             LOG.warn("Stored work of the {} waits, because {} (cure: {})", entry, cause.reason(), cause.cure());
-        }
-    }
-
-    synchronized void misreads(ContractEntry entry, String reason, String cure) {
-        if (misread.size() < MAX_CAUSES && misread.add(entry.key() + ": " + reason)) {
-            LOG.warn(
-                    "Stored work of the {} may run with wrong values, because {}. With inlay.defaults=3 or inlay.contract.strict=true, it would wait (cure: {})",
-                    entry,
-                    reason,
-                    cure);
         }
     }
 

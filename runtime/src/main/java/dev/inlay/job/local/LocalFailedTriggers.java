@@ -2,7 +2,6 @@ package dev.inlay.job.local;
 
 import dev.inlay.component.AppIdentity;
 import dev.inlay.error.ErrorMessages;
-import dev.inlay.internal.schedule.Retention;
 import dev.inlay.internal.schedule.TriggerLog;
 import dev.inlay.job.internal.store.DocumentStore;
 import dev.inlay.job.internal.store.FailedTriggerStore;
@@ -52,7 +51,7 @@ final class LocalFailedTriggers implements FailedTriggerStore {
     private final StateDocuments storage;
     private final Supplier<DocumentStore> documents;
     private final String prefix;
-    private final Retention retention;
+    private final long maxBytes;
     private final TimeSource time;
     private final LatestWrites<String> writes = new LatestWrites<>(this::store);
     private final Disposable.Swap expiry = Disposables.swap();
@@ -61,21 +60,21 @@ final class LocalFailedTriggers implements FailedTriggerStore {
     private volatile RetentionRules rules = RetentionRules.DEFAULT;
     private @Nullable Instant expiryTime;
 
-    /** @param retention the number for each method with a size limit, and the memory for all methods */
+    /** @param maxBytes the memory for all methods */
     LocalFailedTriggers(
             JobTable table,
             FailedTable failed,
             StateDocuments storage,
             Supplier<DocumentStore> documents,
             AppIdentity app,
-            Retention retention,
+            long maxBytes,
             TimeSource time) {
         this.table = table;
         this.failed = failed;
         this.storage = storage;
         this.documents = documents;
         this.prefix = JobKeys.failedOf(app.namespaceOrDefault(), app.appId());
-        this.retention = retention;
+        this.maxBytes = maxBytes;
         this.time = time;
     }
 
@@ -120,7 +119,7 @@ final class LocalFailedTriggers implements FailedTriggerStore {
                 growth.counted(QueueNames.failed(prefix, kept.method()), failed.size(kept.method()), time.now());
             }
             if (!evicted.isEmpty()) {
-                TriggerLog.evicted(kept.method(), evicted.size(), retention.bytes());
+                TriggerLog.evicted(kept.method(), evicted.size(), maxBytes);
             }
             return writes.write(kept.id()).then(deleteStored(evicted)).then(trim());
         });
@@ -138,9 +137,9 @@ final class LocalFailedTriggers implements FailedTriggerStore {
     }
 
     private boolean isMemoryFull(String method) {
-        return failed.bytes() > retention.bytes()
+        return failed.bytes() > maxBytes
                 && failed.size(method) > 1
-                && failed.bytes(method) > retention.bytes() / MIN_SHARE;
+                && failed.bytes(method) > maxBytes / MIN_SHARE;
     }
 
     /** A retry has succeeded. */
@@ -162,7 +161,7 @@ final class LocalFailedTriggers implements FailedTriggerStore {
     }
 
     private <T> Mono<T> afterTrim(Instant now, Supplier<T> read) {
-        return trim(prefix, retention, now).then(Mono.fromSupplier(() -> {
+        return trim(prefix, now).then(Mono.fromSupplier(() -> {
             synchronized (table) {
                 return read.get();
             }
@@ -245,17 +244,17 @@ final class LocalFailedTriggers implements FailedTriggerStore {
     }
 
     private Mono<Void> trim() {
-        return Mono.defer(() -> trim(prefix, retention, time.now()));
+        return Mono.defer(() -> trim(prefix, time.now()));
     }
 
     @Override
-    public Mono<Void> trim(String ignored, Retention limits, Instant now) {
+    public Mono<Void> trim(String ignored, Instant now) {
         return Mono.defer(() -> {
             List<String> removed = new ArrayList<>();
             synchronized (table) {
                 failed.methods()
                         .forEach(method ->
-                                removed.addAll(removeOldest(method, oldest -> isExcess(oldest, limits, now))));
+                                removed.addAll(removeOldest(method, oldest -> !endOf(oldest).isAfter(now))));
                 setExpiry();
             }
             TriggerLog.discarded(removed.size());
@@ -279,14 +278,6 @@ final class LocalFailedTriggers implements FailedTriggerStore {
         return write(ids)
                 .doOnError(error -> LOG.warn("Failed triggers cannot be deleted: {}", ErrorMessages.of(error)))
                 .onErrorComplete();
-    }
-
-    private boolean isExcess(KeptTrigger oldest, Retention limits, Instant now) {
-        int count = failed.size(oldest.method());
-        boolean isTooMuch =
-                count > limits.count() || (count > 1 && failed.bytes(oldest.method()) > Retention.PER_METHOD.bytes());
-        return (isTooMuch && rules.of(oldest.method()).hasSizeLimit())
-                || !endOf(oldest).isAfter(now);
     }
 
     private Instant endOf(KeptTrigger trigger) {

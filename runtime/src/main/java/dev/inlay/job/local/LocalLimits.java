@@ -1,6 +1,5 @@
 package dev.inlay.job.local;
 
-import dev.inlay.internal.schedule.Retention;
 import dev.inlay.scheduler.Job;
 import dev.inlay.scheduler.JobSchedulerException;
 import dev.inlay.scheduler.JobTarget;
@@ -13,14 +12,15 @@ import org.jspecify.annotations.Nullable;
  * @param jobs all jobs, which are in memory with their data
  * @param inProgress the triggers that are being delivered, whose data are copied several times
  * @param listed the data of one list
+ * @param failed all failed triggers
  */
-record LocalLimits(long jobs, long inProgress, long listed, Retention failed) {
+record LocalLimits(long jobs, long inProgress, long listed, long failed) {
 
     /** The objects of a job and its places in the table. */
     private static final int OVERHEAD = 400;
 
     static LocalLimits ofHeap(long heap) {
-        return new LocalLimits(heap / 3, heap / 32, heap / 16, new Retention(Retention.PER_METHOD.count(), heap / 12));
+        return new LocalLimits(heap / 3, heap / 32, heap / 16, heap / 12);
     }
 
     /** @throws JobSchedulerException if the jobs would grow past their limit */

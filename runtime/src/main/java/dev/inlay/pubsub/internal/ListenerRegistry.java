@@ -14,7 +14,4 @@ public interface ListenerRegistry {
      * @param dataTypes what the application reads the data as, by the paths of the routes
      */
     void declare(Subscription subscription, Map<String, Type> dataTypes, Contracts contracts);
-
-    /** Removes the limit of the topic for events that cannot be read, where the broker is a database. Call it before the start. */
-    void keepAllUndeliverable();
 }

@@ -21,8 +21,6 @@ import java.util.List;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
 import reactor.test.scheduler.VirtualTimeScheduler;
 
 /** The state and the reminders of an actor under old code, under old beside new code, under new code and after a rollback. */
@@ -159,12 +157,11 @@ class ActorVersionTests {
     private final ApplicationVersions versions = new ApplicationVersions();
     private final VirtualTimeScheduler clock = VirtualTimeScheduler.create();
     private final LocalActors actors = new LocalActors();
-    private boolean isStrict = true;
     private @Nullable Contracts running;
 
     /** Starts an instance that gets the actor. The previous one keeps running. */
     private Contracts moveTo(Class<?> type) {
-        Contracts contracts = versions.create(isStrict);
+        Contracts contracts = versions.create();
         actors.deploy(new ActorClass(type), TimeSource.of(clock), contracts);
         versions.publish(contracts);
         running = contracts;
@@ -248,10 +245,8 @@ class ActorVersionTests {
         assertThat(stored()).isEqualTo("{\"cents\":500}");
     }
 
-    @ParameterizedTest
-    @ValueSource(booleans = {true, false})
-    void anOldInstanceServesAnActorWithANewFieldAndKeepsIt(boolean strict) {
-        isStrict = strict;
+    @Test
+    void anOldInstanceServesAnActorWithANewFieldAndKeepsIt() {
         deploy(First.class);
         call("add");
         Contracts next = moveTo(WithField.class);
@@ -295,19 +290,15 @@ class ActorVersionTests {
     }
 
     @Test
-    void aChangeThatWouldLoseANewFieldIsRefusedIfTheContractIsStrict() {
+    void aChangeThatWouldLoseANewFieldIsRefused() {
         deploy(WithLines.class);
         deploy(WithNotes.class);
         call("note");
-        Contracts old = deploy(WithLines.class);
+        deploy(WithLines.class);
 
         assertThat(call("increase")).contains("the field '[].note'", "cure:");
         assertThat(stored()).contains("gift");
         assertThat(call("show")).contains("count=1");
-
-        old.setStrict(false);
-        call("increase");
-        assertThat(stored()).isEqualTo("[{\"count\":2}]");
     }
 
     @Test

@@ -147,7 +147,7 @@ class CrashGuardTests {
 
     private BackgroundMethod method(CrashGuard guard, StoredContext context) {
         return new BackgroundMethod(
-                new MethodLimits("method", 1, true, null, true, null),
+                new MethodLimits("method", 1, true, null, null),
                 new NoAdvice(),
                 new WorkAdmission(TimeSource.of(clock)),
                 context,

@@ -13,8 +13,6 @@ import java.util.concurrent.atomic.AtomicReference;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
 import reactor.core.publisher.Mono;
 import reactor.test.scheduler.VirtualTimeScheduler;
 
@@ -22,10 +20,10 @@ class WorkAdmissionTests {
 
     private final VirtualTimeScheduler clock = VirtualTimeScheduler.create();
     private final WorkAdmission admission = new WorkAdmission(TimeSource.of(clock));
-    private final ConnectionShare share = new ConnectionShare(1, 2);
+    private final ConnectionShare share = new ConnectionShare(1);
 
-    private MethodCalls method(@Nullable ConnectionShare connections, boolean isFirm) {
-        return admission.add(new MethodLimits("method", 10, true, connections, isFirm, null));
+    private MethodCalls method(@Nullable ConnectionShare connections) {
+        return admission.add(new MethodLimits("method", 10, true, connections, null));
     }
 
     private AdmittedCall call(MethodCalls methodCalls, int priority) {
@@ -37,11 +35,11 @@ class WorkAdmissionTests {
 
     @Test
     void priority_orders_the_calls_of_a_method_and_starves_no_other_method() {
-        MethodCalls busy = method(share, true);
+        MethodCalls busy = method(share);
         AdmittedCall first = call(busy, 0);
         AdmittedCall later = call(busy, 1);
         AdmittedCall urgent = call(busy, 2);
-        AdmittedCall other = call(method(share, true), -1);
+        AdmittedCall other = call(method(share), -1);
         admission.release(call(busy, 3), true);
 
         List<AdmittedCall> order = List.of(first, urgent, other, later);
@@ -54,10 +52,10 @@ class WorkAdmissionTests {
 
     @Test
     void a_transaction_that_awaits_a_workflow_lets_its_activity_in() {
-        MethodCalls jobs = method(share, true);
+        MethodCalls jobs = method(share);
         AdmittedCall job = call(jobs, 0);
         AdmittedCall nextJob = call(jobs, 0);
-        AdmittedCall activity = call(method(share, true), 0);
+        AdmittedCall activity = call(method(share), 0);
 
         AdmittedCall.awaitingWorkflow(Mono.never())
                 .contextWrite(context -> context.put(AdmittedCall.class, job))
@@ -67,21 +65,20 @@ class WorkAdmissionTests {
         assertThat(nextJob.hasPlace).isFalse();
     }
 
-    @ParameterizedTest
-    @ValueSource(booleans = {true, false})
-    void only_a_method_that_was_written_without_limits_gets_the_whole_pool_when_nothing_ends(boolean isFirm) {
-        MethodCalls methodCalls = method(share, isFirm);
+    @Test
+    void background_work_keeps_to_its_share_even_if_nothing_ends() {
+        MethodCalls methodCalls = method(share);
         List<AdmittedCall> calls = List.of(call(methodCalls, 0), call(methodCalls, 0), call(methodCalls, 0));
 
         clock.advanceTimeBy(Duration.ofMinutes(1));
 
-        assertThat(calls).map(each -> each.hasPlace).containsExactly(true, !isFirm, false);
+        assertThat(calls).map(each -> each.hasPlace).containsExactly(true, false, false);
     }
 
     @Test
     void the_wait_for_a_connection_is_no_part_of_a_timeout() throws InterruptedException {
-        AdmittedCall holder = call(method(share, true), 0);
-        AdmittedCall waiter = call(method(null, true), 0);
+        AdmittedCall holder = call(method(share), 0);
+        AdmittedCall waiter = call(method(null), 0);
         CompletableFuture<Long> timeout = waiter.after(Duration.ofSeconds(5)).toFuture();
         Thread thread = new Thread(() -> waiter.beforeTransaction(share, "transaction"));
         thread.start();
@@ -99,14 +96,14 @@ class WorkAdmissionTests {
 
     @Test
     void each_method_gets_a_worker_and_the_highest_priority_gets_the_rest() {
-        MethodLimits limits = new MethodLimits("method", 10, true, null, true, new WorkerLimit(3));
+        MethodLimits limits = new MethodLimits("method", 10, true, null, new WorkerLimit(3));
         MethodCalls usual = admission.add(limits);
         MethodCalls urgent = admission.add(limits);
         List<AdmittedCall> running = List.of(call(usual, 0), call(usual, 0), call(usual, 0));
         List<AdmittedCall> waiting =
                 List.of(call(usual, 0), call(usual, 0), call(urgent, 1), call(urgent, 1), call(urgent, 1));
         assertThat(waiting).noneMatch(each -> each.hasPlace);
-        assertThat(call(method(null, true), 0).hasPlace).isTrue();
+        assertThat(call(method(null), 0).hasPlace).isTrue();
 
         running.forEach(each -> admission.release(each, true));
 
@@ -125,7 +122,7 @@ class WorkAdmissionTests {
 
     /** Both have a backlog when a third method returns its eight connections of a pool of ten. */
     private List<Long> connectionsOfTwoMethods(int priorityOfSecond) {
-        ConnectionShare pool = new ConnectionShare(9, 10);
+        ConnectionShare pool = new ConnectionShare(9);
         List<AdmittedCall> earlier = eightCalls(pool, 0);
         List<List<AdmittedCall>> backlogs = List.of(eightCalls(pool, 0), eightCalls(pool, priorityOfSecond));
         earlier.forEach(each -> admission.release(each, true));
@@ -135,14 +132,14 @@ class WorkAdmissionTests {
     }
 
     private List<AdmittedCall> eightCalls(ConnectionShare pool, int priority) {
-        MethodCalls methodCalls = method(pool, true);
+        MethodCalls methodCalls = method(pool);
         return Stream.generate(() -> call(methodCalls, priority)).limit(8).toList();
     }
 
     @Test
     void a_method_that_nests_transactions_reserves_a_connection_for_each() {
-        ConnectionShare pool = new ConnectionShare(9, 10);
-        MethodCalls methodCalls = method(pool, true);
+        ConnectionShare pool = new ConnectionShare(9);
+        MethodCalls methodCalls = method(pool);
         AdmittedCall first = call(methodCalls, 0);
         first.beforeTransaction(pool, "own");
         first.beforeTransaction(pool, "audit");
@@ -158,8 +155,8 @@ class WorkAdmissionTests {
 
     @Test
     void a_transaction_that_was_interrupted_before_it_began_does_not_make_the_next_one_nested() {
-        AdmittedCall holder = call(method(share, true), 0);
-        MethodCalls methodCalls = method(null, true);
+        AdmittedCall holder = call(method(share), 0);
+        MethodCalls methodCalls = method(null);
         AdmittedCall stopped = call(methodCalls, 0);
         Thread.currentThread().interrupt();
         try {
@@ -180,7 +177,7 @@ class WorkAdmissionTests {
     void calls_begin_with_the_size_of_the_pool_and_are_held_back_while_threads_wait_for_it() {
         AtomicInteger waiting = new AtomicInteger();
         admission.followPools(4, Mono.fromSupplier(() -> new PoolLoad(5, waiting.get() > 0 ? 5 : 0, waiting.get())));
-        MethodCalls methodCalls = method(null, true);
+        MethodCalls methodCalls = method(null);
         List<AdmittedCall> calls =
                 Stream.generate(() -> call(methodCalls, 0)).limit(30).toList();
         assertThat(methodCalls.running).isEqualTo(4);
@@ -203,7 +200,7 @@ class WorkAdmissionTests {
     void calls_that_query_outside_of_a_transaction_leave_the_last_connection_to_requests() {
         AtomicReference<MethodCalls> reports = new AtomicReference<>();
         admission.followPools(4, Mono.fromSupplier(() -> new PoolLoad(8, reports.get().running, 0)));
-        reports.set(method(null, true));
+        reports.set(method(null));
         for (int i = 0; i < 30; i++) {
             call(reports.get(), 0);
         }

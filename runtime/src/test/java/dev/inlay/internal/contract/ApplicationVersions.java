@@ -37,11 +37,10 @@ public final class ApplicationVersions implements ContractStore {
     }
 
     /** The contracts of a new instance, to which its code is declared before {@link #publish}. */
-    public Contracts create(boolean isStrict) {
+    public Contracts create() {
         Contracts contracts = new Contracts(this, JsonCodec.standard(), TimeSource.system());
         Member member = new Member();
         contracts.use(member);
-        contracts.setStrict(isStrict);
         members.put(contracts, member);
         return contracts;
     }

@@ -23,7 +23,6 @@ final class Deployments implements ContractStore {
     final AtomicInteger reads = new AtomicInteger();
     final AtomicReference<String> document = new AtomicReference<>("");
     volatile RuntimeException failure;
-    boolean isStrict = true;
     boolean hasMemberList = true;
     JsonCodec codec = JsonCodec.standard();
 
@@ -77,7 +76,6 @@ final class Deployments implements ContractStore {
 
     Instance start(Declaration declaration) {
         Instance instance = new Instance();
-        instance.contracts.setStrict(isStrict);
         if (hasMemberList) {
             instance.contracts.use(instance);
         }

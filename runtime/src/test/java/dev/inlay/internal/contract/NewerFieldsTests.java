@@ -70,7 +70,7 @@ class NewerFieldsTests {
     }
 
     private static ContractReader deploy(ApplicationVersions versions, Class<?> type) {
-        Contracts contracts = versions.create(true);
+        Contracts contracts = versions.create();
         ContractReader reader = contracts.declare(
                 Declaration.of(WorkKind.ACTOR_STATE, "Cart/state").withValue(type), JsonCodec.standard());
         versions.publish(contracts);

@@ -62,7 +62,6 @@ class StoredArgumentsTests {
 
     @Test
     void anOldInstanceLeavesANewArgumentToTheInstanceThatHasItsParameter() {
-        deployments.isStrict = false;
         Instance old = start("whole");
         Instance next = start("partial");
 
@@ -73,7 +72,9 @@ class StoredArgumentsTests {
         assertThat(left).hasMessageContaining("the parameter 'cents'").hasMessageNotContaining("500");
         assertThat(next.hasWaitedForAll).isTrue();
         next.stop();
-        assertThat(old.arguments(next, "7", "500")).containsExactly("7");
+        assertThat(catchThrowableOfType(NotUnderstoodException.class, () -> old.arguments(next, "7", "500"))
+                        .isUnderstoodByPeer())
+                .isFalse();
     }
 
     @Test
@@ -109,14 +110,6 @@ class StoredArgumentsTests {
         assertThatThrownBy(() -> start("renamed").stop().arguments(old, "7", "500"))
                 .hasMessageContaining("annotate the new parameter with @JsonAlias(\"cents\")");
         assertThat(start("replaced").arguments(old, "7", "500")).containsExactly("7", "-");
-    }
-
-    @Test
-    void withoutTheStrictDefaultARenamedParameterKeepsItsPosition() {
-        deployments.isStrict = false;
-        Instance old = start("partial").stop();
-
-        assertThat(start("renamed").arguments(old, "7", "500")).containsExactly("7", "500");
     }
 
     @Test

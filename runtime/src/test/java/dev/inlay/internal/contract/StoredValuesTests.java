@@ -262,16 +262,6 @@ class StoredValuesTests {
     }
 
     @Test
-    void withoutTheStrictDefaultOnlyWhatCannotBeReadWaits() {
-        deployments.isStrict = false;
-
-        assertThat(deploy(WorkKind.JOB, Quote.class, Renamed.class).refusalOf(QUOTE))
-                .isNull();
-        assertThat(deploy(WorkKind.SIGNAL, Method.class, Fewer.class).refusalOf("'CASH'"))
-                .isNotNull();
-    }
-
-    @Test
     void aRunningInstanceLearnsOfANewerVersionFromTheMemberList() {
         Instance old = deployments.start(WorkKind.JOB, Quote.class);
         deployments.start(WorkKind.JOB, Longer.class);
@@ -285,7 +275,6 @@ class StoredValuesTests {
 
     @Test
     void twoOldVersionsDoNotLeaveAValueToEachOther() {
-        deployments.isStrict = false;
         Instance first = deployments.start(WorkKind.JOB, Quote.class);
         Instance second = deployments.start(WorkKind.JOB, Wider.class);
         Instance writer = deployments.start(WorkKind.JOB, Shorter.class);
@@ -293,8 +282,8 @@ class StoredValuesTests {
 
         writer.stop();
 
-        assertThat(first.refusalOf("{'currency':'EUR'}")).isNull();
-        assertThat(second.refusalOf("{'currency':'EUR'}")).isNull();
+        assertThat(first.refusalOf("{'currency':'EUR'}").isUnderstoodByPeer()).isFalse();
+        assertThat(second.refusalOf("{'currency':'EUR'}").isUnderstoodByPeer()).isFalse();
     }
 
     @JsonInclude(JsonInclude.Include.NON_DEFAULT)

@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
 import dev.inlay.component.AppIdentity;
 import dev.inlay.component.ComponentLookup;
-import dev.inlay.internal.schedule.Retention;
 import dev.inlay.internal.schedule.Throttle;
 import dev.inlay.internal.schedule.UndeliveredException;
 import dev.inlay.scheduler.Job;
@@ -32,7 +31,7 @@ class LocalLimitsTests {
 
     private static final int KIB = 1 << 10;
     private static final LocalLimits LIMITS =
-            new LocalLimits(2050 * KIB, 250 * KIB, 500 * KIB, new Retention(3, 250 * KIB));
+            new LocalLimits(2050 * KIB, 250 * KIB, 500 * KIB, 250 * KIB);
 
     private final VirtualTimeScheduler clock = VirtualTimeScheduler.create();
     private final LocalJobScheduler scheduler = LocalJobScheduler.of(
@@ -126,13 +125,13 @@ class LocalLimitsTests {
     }
 
     @Test
-    void theOldestFailedTriggersGiveWayByNumberAndByBytes() {
+    void theOldestFailedTriggersGiveWayOnlyByBytes() {
         respond(Mono.error(new IllegalStateException("no")));
         for (String name : List.of("a", "b", "c", "d")) {
             schedule(name, 0);
             advance(10);
         }
-        assertThat(failed()).containsExactly("d", "c", "b");
+        assertThat(failed()).containsExactly("d", "c", "b", "a");
 
         for (String name : List.of("e", "f")) {
             schedule(name, 200 * KIB);

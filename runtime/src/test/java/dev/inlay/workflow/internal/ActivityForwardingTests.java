@@ -90,10 +90,8 @@ class ActivityForwardingTests {
         return id;
     }
 
-    @ParameterizedTest
-    @ValueSource(booleans = {false, true})
-    void aCallThatCannotBeReadWaitsForAnInstanceThatCan(boolean isStrict) {
-        beans.isStrict = isStrict;
+    @Test
+    void aCallThatCannotBeReadWaitsForAnInstanceThatCan() {
         String id = leaveACallThatCannotBeRead();
         assertThat(beans.info(id).status()).isEqualTo(WorkflowStatus.RUNNING);
         assertThat(beans.info(id).stuckReason()).contains("mismatch", "the call of the activity 'Desk.ship'");
@@ -106,7 +104,6 @@ class ActivityForwardingTests {
 
     @Test
     void aCancellationEndsTheWaitOfACallThatCannotBeRead() {
-        beans.isStrict = true;
         String id = leaveACallThatCannotBeRead();
         beans.cancel(id);
 

@@ -21,10 +21,8 @@ import dev.inlay.workflow.WorkflowInfo;
 import dev.inlay.workflow.WorkflowStatus;
 import dev.inlay.workflow.internal.core.WorkflowTask;
 import dev.inlay.workflow.internal.typed.BeanWorkflows;
-import dev.inlay.workflow.internal.typed.ExecutorSettings;
 import dev.inlay.workflow.internal.typed.activity.ActivityBean;
 import dev.inlay.workflow.internal.typed.activity.SideStore;
-import dev.inlay.workflow.internal.typed.activity.StopPolicy;
 import dev.inlay.workflow.internal.typed.client.WorkflowOutbox;
 import dev.inlay.workflow.internal.typed.declaration.Proxies;
 import dev.inlay.workflow.internal.typed.declaration.QueueSettings;
@@ -82,11 +80,7 @@ final class BeanLab implements AutoCloseable {
     /** For the next deployment. */
     Map<String, QueueSettings> queues = Map.of();
 
-    StopPolicy stops = new StopPolicy(null, null);
-    ExecutorSettings executor = ExecutorSettings.UNSET;
     Duration stepTime = Duration.ZERO;
-
-    boolean isStrict;
 
     /** As in an application. Off by default, because the guard adds writes to those that tests count. */
     boolean guardsSteps;
@@ -106,6 +100,9 @@ final class BeanLab implements AutoCloseable {
 
         /** Takes a minute. */
         Mono<String> slow(String text);
+
+        /** Takes a minute, even if it is stopped. */
+        CompletableFuture<String> stubborn(String text);
 
         @dev.inlay.workflow.Activity(attempts = dev.inlay.workflow.Activity.UNLIMITED)
         String insist(String text);
@@ -280,6 +277,11 @@ final class BeanLab implements AutoCloseable {
             }
 
             @Override
+            public CompletableFuture<String> stubborn(String text) {
+                return slow(text).toFuture();
+            }
+
+            @Override
             public String insist(String text) {
                 return echo(text);
             }
@@ -297,8 +299,7 @@ final class BeanLab implements AutoCloseable {
         }
         int number = lab.instances.indexOf(instance);
         CompiledCode build = builds.get(number);
-        instance.contracts.setStrict(isStrict);
-        hosts.put(number, new BeanWorkflows(instance.workflows, INTERFACES, threads, executor));
+        hosts.put(number, new BeanWorkflows(instance.workflows, INTERFACES, threads));
         EmbeddedWorker worker = hosts.get(number)
                 .worker(
                         build == null ? classes : build.workflows(),
@@ -306,9 +307,7 @@ final class BeanLab implements AutoCloseable {
                                 ? List.of(new ActivityBean(Shop.class, shop, method -> null))
                                 : build.beans(calls, Mono.delay(Duration.ofMinutes(1), lab.clock)),
                         queues,
-                        Schedulers.immediate(),
-                        stops,
-                        null);
+                        Schedulers.immediate());
         // The others would read the history later and on another thread, for which the lab does not wait.
         instance.contracts.publish().block();
         lab.instances.forEach(each -> each.contracts.publish().block());

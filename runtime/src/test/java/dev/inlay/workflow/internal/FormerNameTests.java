@@ -57,7 +57,6 @@ class FormerNameTests {
 
     @Test
     void anOpenWorkflowGoesOnUnderAllItsFormerNames() {
-        beans.isStrict = true;
         beans.deploy(CompiledCode.of(ORIGINAL));
         beans.send(beans.calls(0, "Api").start("w"));
         beans.send(beans.calls(0, "Api").signal("w", "approve"));

@@ -6,7 +6,6 @@ import dev.inlay.workflow.StartOptions;
 import dev.inlay.workflow.WorkflowStatus;
 import dev.inlay.workflow.internal.BeanLab.Script;
 import dev.inlay.workflow.internal.BeanLab.Scripted;
-import dev.inlay.workflow.internal.typed.ExecutorSettings;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -126,7 +125,6 @@ class GeneratedTreeTests {
     void aTreeDoesWhatPlainJavaDoesAndIsPurgedWhole(long seed) {
         random = new Random(seed);
         beans = new BeanLab(seed, 2, seed % 3 == 0);
-        beans.executor = new ExecutorSettings(true, seed % 2 == 0);
         Lab lab = beans.lab;
         generate("s", 3, true);
         beans.deploy(this::execute);

@@ -5,6 +5,7 @@ import dev.inlay.state.ExpectedValue;
 import dev.inlay.state.StateFeature;
 import dev.inlay.state.StateStore;
 import dev.inlay.state.StateStoreUnavailableException;
+import dev.inlay.state.StateValue;
 import dev.inlay.state.StoreDelete;
 import dev.inlay.state.StoreGet;
 import dev.inlay.state.StoreGetResult;
@@ -13,6 +14,10 @@ import dev.inlay.state.StoreSet;
 import dev.inlay.state.StoredValue;
 import dev.inlay.state.UnexpectedValueException;
 import java.io.IOException;
+import java.io.InputStream;
+import java.io.UncheckedIOException;
+import java.nio.charset.StandardCharsets;
+import java.util.Base64;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -36,6 +41,21 @@ final class LabStore {
     long calls;
     long writtenBytes;
     boolean isDown;
+
+    /** Adds the keys of a resource, which has one line for each key with its value in base64. */
+    void load(String resource) {
+        try (InputStream lines = LabStore.class.getResourceAsStream(resource)) {
+            new String(lines.readAllBytes(), StandardCharsets.UTF_8)
+                    .lines()
+                    .filter(line -> !line.startsWith("#"))
+                    .map(line -> line.split(" ", 2))
+                    .forEach(entry -> values.put(
+                            entry[0],
+                            new StoredValue(StateValue.raw(Base64.getDecoder().decode(entry[1])), "1")));
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
 
     /** As one process sees it. */
     StateStore through(Faults network) {

@@ -2,8 +2,6 @@ package dev.inlay.workflow.internal;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import ch.qos.logback.classic.Level;
-import dev.inlay.component.LogLines;
 import java.time.Duration;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -80,7 +78,6 @@ class RenamedExceptionTests {
 
     @Test
     void aReplayRepeatsTheAnswersAfterARollback() {
-        beans.isStrict = true;
         start(RENAMED, "activity");
         approveOn(ORIGINAL);
 
@@ -98,7 +95,6 @@ class RenamedExceptionTests {
     @ParameterizedTest
     @ValueSource(strings = {"late general", "late general child"})
     void theSuperclassesOfARenamedExceptionStillMatch(String way) {
-        beans.isStrict = true;
         start(ORIGINAL, way);
         approveOn(RENAMED);
 
@@ -108,7 +104,6 @@ class RenamedExceptionTests {
     @ParameterizedTest
     @ValueSource(strings = {"late", "late child"})
     void aFirstTestAfterTheRenameStallsUntilAClassHasTheFormerName(String way) {
-        beans.isStrict = true;
         start(ORIGINAL, way);
         approveOn(RENAMED);
         beans.assertStalled("w", "a failure of the class Fraud", "let it extend the renamed class");
@@ -118,22 +113,7 @@ class RenamedExceptionTests {
     }
 
     @Test
-    void withoutAStrictContractThatTestIsLoggedOnce() {
-        start(ORIGINAL, "late");
-        try (LogLines log = new LogLines("dapr.runtime.wfengine")) {
-            approveOn(RENAMED);
-
-            assertThat(beans.result("w")).isEqualTo("false false");
-            assertThat(log.at(Level.WARN))
-                    .singleElement()
-                    .asString()
-                    .contains("a failure of the class Fraud", "inlay.contract.strict=true");
-        }
-    }
-
-    @Test
     void aRenameBesideARemovedTestStallsInsteadOfTakingTheWrongAnswer() {
-        beans.isStrict = true;
         start(ORIGINAL, "activity");
         String shortened = RENAMED.replace("e.is(NoStock.class)", "false");
         approveOn(shortened);

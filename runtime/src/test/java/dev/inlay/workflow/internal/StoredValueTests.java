@@ -8,7 +8,6 @@ import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -76,10 +75,6 @@ class StoredValueTests {
     private static final CompiledCode REDUCED = withQuote("int amount", "sum", "amount");
 
     private final BeanLab beans = new BeanLab(1, 2, false);
-
-    StoredValueTests() {
-        beans.isStrict = true;
-    }
 
     private static CompiledCode withQuote(String fields, String values, String sum) {
         return CompiledCode.of(WORKFLOWS
@@ -181,13 +176,6 @@ class StoredValueTests {
 
         beans.deployOn(1, EXTENDED);
         assertCharges(id, 470);
-    }
-
-    @Test
-    void withoutAStrictContractARenamedFieldIsReadAsBefore() {
-        beans.isStrict = false;
-        approveAfter(Place.RESULT, ORIGINAL, RENAMED);
-        assertCharges("w", 0);
     }
 
     /** Each of the three methods describes the arguments that it gets. */

@@ -10,7 +10,6 @@ import dev.inlay.workflow.Workflow;
 import dev.inlay.workflow.WorkflowCancellation;
 import dev.inlay.workflow.WorkflowContext;
 import dev.inlay.workflow.WorkflowFailure;
-import dev.inlay.workflow.internal.typed.activity.StopPolicy;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -44,7 +43,6 @@ class WorkflowAttemptStopTests {
     void eachLossOfTheRightToRunInterrupts(boolean writesDaprReminders, boolean moves) {
         use(1, writesDaprReminders);
         List<String> kinds = List.of("cancel", "terminate", "purge", "fail", "lose", "continue", "task", "wanted");
-        beans.stops = new StopPolicy(true, null);
         beans.deploy(run -> {
             if (run.input.isEmpty()) {
                 return run.next();

@@ -90,9 +90,9 @@ class WorkflowCancellationTests {
     @ValueSource(ints = {30, 90, 150})
     void aFinallyBlockRunsWholeWheneverTheCancellationComes(int seconds) {
         beans.deploy(run -> {
-            run.shop.slow("rent").block();
+            run.shop.stubborn("rent").join();
             try {
-                run.shop.slow("compute").block();
+                run.shop.stubborn("compute").join();
             } finally {
                 run.shop.slow("wipe").block();
                 run.flow.async(() -> run.shop.echo("return")).join();
@@ -168,7 +168,7 @@ class WorkflowCancellationTests {
     void aRunDoesNotCompleteIfTheCancellationHasStoppedATaskThatNobodyJoins() {
         beans.deploy(run -> {
             run.flow.async(() -> run.shop.echo(run.next()));
-            return run.shop.slow("last").block();
+            return run.shop.stubborn("last").join();
         });
         beans.start("w", "");
         beans.cancel("w");

@@ -32,7 +32,6 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import reactor.core.publisher.Flux;
-import reactor.core.publisher.Mono;
 
 /** What the code of a workflow class can rely on, in both modes of the engine. */
 class WorkflowClassTests {
@@ -73,7 +72,9 @@ class WorkflowClassTests {
 
             assertThat(beans.result("w")).isEqualTo("10000");
             assertThat(beans.calls).hasSize(10_000);
-            assertThat(beans.threads.getLargestPoolSize()).isOne();
+            assertThat(beans.threads.getLargestPoolSize())
+                    .as("each function gives its thread back; 500 would be in use if they waited")
+                    .isLessThan(500);
             assertThat(beans.replays).hasValue(1);
         }
 
@@ -280,7 +281,7 @@ class WorkflowClassTests {
         void aFailureRunsTheCompensationsBackwardsAfterTheStepsThatAreUnderWay() {
             beans.deploy(run -> {
                 run.flow.onFailure(() -> run.shop.echo("release"));
-                Task<Mono<String>> reserved = run.flow.async(() -> run.shop.slow("reserve"));
+                Task<CompletableFuture<String>> reserved = run.flow.async(() -> run.shop.stubborn("reserve"));
                 run.flow.onFailure(() -> run.shop.echo("refund"));
                 return run.shop.echo("charge") + reserved.join();
             });
@@ -317,7 +318,7 @@ class WorkflowClassTests {
         void aCancellationWaitsForTheActivityAndCompensates() {
             beans.deploy(run -> {
                 run.flow.onFailure(() -> run.shop.echo("release"));
-                return run.shop.slow("reserve").block() + run.shop.echo("charge");
+                return run.shop.stubborn("reserve").join() + run.shop.echo("charge");
             });
             beans.start("w", "");
 

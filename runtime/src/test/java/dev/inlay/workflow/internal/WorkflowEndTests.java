@@ -98,7 +98,7 @@ class WorkflowEndTests {
         beans.deploy(run -> {
             run.flow.onFailure(() -> run.shop.echo("undo " + run.input));
             if (run.input.equals("child")) {
-                return run.shop.slow("pack").block() + run.shop.echo("ship");
+                return run.shop.stubborn("pack").join() + run.shop.echo("ship");
             }
             run.flow.async(() -> run.flow.child(Script.class).run("child"));
             throw new WorkflowFailure(isAtOnce ? "declined" : run.next());
@@ -173,7 +173,7 @@ class WorkflowEndTests {
                 throw new WorkflowFailure(item);
             };
             run.flow.onFailure(() -> run.shop.slow("refund").block());
-            return run.shop.slow("charge").block() + run.shop.echo("ship");
+            return run.shop.stubborn("charge").join() + run.shop.echo("ship");
         });
         beans.start("w", "");
 

@@ -11,7 +11,6 @@ import dev.inlay.workflow.WorkflowFailure;
 import dev.inlay.workflow.WorkflowStatus;
 import dev.inlay.workflow.internal.BeanLab.Script;
 import dev.inlay.workflow.internal.BeanLab.Scripted;
-import dev.inlay.workflow.internal.typed.ExecutorSettings;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -19,7 +18,6 @@ import java.util.function.Function;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** A failure or a reason to stop arrives where it belongs. */
@@ -84,7 +82,7 @@ class WorkflowFailureDeliveryTests {
             run.onSignal = item -> {
                 throw new WorkflowFailure(item);
             };
-            run.shop.slow("charge").block();
+            run.shop.stubborn("charge").join();
             StringBuilder got = new StringBuilder();
             for (int i = 0; i < 4; i++) {
                 try {
@@ -105,8 +103,7 @@ class WorkflowFailureDeliveryTests {
     }
 
     @Test
-    void underStrictRunsATaskThatHasSurvivedTheTimeoutCanBeCancelled() {
-        beans.executor = new ExecutorSettings(true, true);
+    void aTaskThatHasSurvivedTheTimeoutCanBeCancelled() {
         startWithTimeout(run -> {
             Task<String> task = run.flow.async(() -> {
                 try {
@@ -131,9 +128,8 @@ class WorkflowFailureDeliveryTests {
     }
 
     @ParameterizedTest
-    @CsvSource({"call, false, FAILED", "task, false, FAILED", "wait, true, FAILED", "wait, false, COMPLETED"})
-    void theFailedStepOfASignalIsNotTheFailureOfAnotherStep(String place, boolean isStrict, WorkflowStatus status) {
-        beans.executor = new ExecutorSettings(false, isStrict);
+    @ValueSource(strings = {"call", "task", "wait"})
+    void theFailedStepOfASignalIsNotTheFailureOfAnotherStep(String place) {
         beans.failing.addAll(List.of("text", "charge"));
         beans.deploy(run -> {
             run.onSignal = run.shop::echo;
@@ -151,9 +147,25 @@ class WorkflowFailureDeliveryTests {
         beans.start("w", "");
         beans.signal("w", "text");
 
-        assertThat(lab.end("w").getFailureDetails().getErrorMessage().contains("text is broken"))
-                .isEqualTo(status == WorkflowStatus.FAILED);
-        assertThat(beans.info("w").status()).isEqualTo(status);
+        assertThat(lab.end("w").getFailureDetails().getErrorMessage()).contains("text is broken");
+        assertThat(beans.info("w").status()).isEqualTo(WorkflowStatus.FAILED);
+    }
+
+    @Test
+    void aStoredRunWhoseWaitHasCaughtTheFailureOfASignalGoesOn() {
+        lab.store.load("caught-signal-failure.txt");
+        beans.deploy(run -> {
+            run.onSignal = run.shop::echo;
+            try {
+                return run.next();
+            } catch (ActivityFailure declined) {
+                return "declined " + run.next();
+            }
+        });
+
+        beans.signal("w", "later");
+
+        assertThat(beans.result("w")).isEqualTo("declined later");
     }
 
     private static String reserve(Scripted run, boolean inTask) {
@@ -163,7 +175,6 @@ class WorkflowFailureDeliveryTests {
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
     void aCatchOfTheActivitysOwnExceptionStallsUntilItIsCorrected(boolean inTask) {
-        beans.executor = new ExecutorSettings(true, true);
         beans.failing.add("reserve");
         beans.deploy(run -> {
             try {

@@ -12,7 +12,6 @@ import dev.inlay.workflow.WorkflowFailure;
 import dev.inlay.workflow.WorkflowStatus;
 import dev.inlay.workflow.internal.BeanLab.Script;
 import dev.inlay.workflow.internal.BeanLab.Scripted;
-import dev.inlay.workflow.internal.typed.ExecutorSettings;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
@@ -75,10 +74,13 @@ class WorkflowHandlerTests {
         }
     }
 
-    private void start(Boolean isExclusive, boolean isStrict, Function<Basket, String> code) {
-        beans.executor = new ExecutorSettings(isExclusive, isStrict);
+    private void deploy(Function<Basket, String> code) {
         beans.deployClasses(Basket.class);
         beans.deploy(run -> code.apply((Basket) run));
+    }
+
+    private void start(Function<Basket, String> code) {
+        deploy(code);
         beans.start("w", "");
     }
 
@@ -89,7 +91,7 @@ class WorkflowHandlerTests {
     @ParameterizedTest
     @ValueSource(strings = {"call", "task", "race", "child"})
     void aHandlerThatWaitsForAStepEndsBeforeTheNextOneBegins(String kind) {
-        start(true, true, run -> {
+        start(run -> {
             if (!run.input.isEmpty()) {
                 return "" + run.price(run.input);
             }
@@ -113,7 +115,7 @@ class WorkflowHandlerTests {
 
     @Test
     void anUpdateWaitsForASignalAndGetsItsReply() {
-        start(true, false, run -> {
+        start(run -> {
             run.onSignal = item -> run.total += run.price(item);
             run.onUpdate = item -> run.total += Integer.parseInt(item);
             return run.totalOf(2);
@@ -128,7 +130,7 @@ class WorkflowHandlerTests {
     @Test
     void aWaitingUpdateThatHasFailedWithItsRunDoesNotBeginAfterARetry() {
         beans.failing.add("first");
-        start(true, false, run -> {
+        start(run -> {
             run.onSignal = run.shop::echo;
             run.onUpdate = run.shop::echo;
             return run.next() + run.shop.echo("end");
@@ -149,7 +151,7 @@ class WorkflowHandlerTests {
 
     @Test
     void aHandlerThatAwaitsAConditionGetsItsSignalAndGoesOnAfterThatOne() {
-        start(true, false, run -> {
+        start(run -> {
             run.onSignal = item -> {
                 if (item.equals("tip")) {
                     run.flow.async(() -> run.shop.slow("audit").block());
@@ -170,7 +172,7 @@ class WorkflowHandlerTests {
 
     @Test
     void aConcurrentHandlerOvertakesTheWaitingOnes() {
-        start(true, false, run -> {
+        start(run -> {
             run.onSignal = item -> run.total += run.isAborted ? 0 : run.price(item);
             return run.totalOf(3);
         });
@@ -180,27 +182,23 @@ class WorkflowHandlerTests {
         assertThat(beans.result("w")).isEqualTo("100");
     }
 
-    @ParameterizedTest
-    @CsvSource({"true, 123", "false, 3"})
-    void aRunKeepsTheRuleWithWhichItsHandlersFirstMet(boolean isExclusive, String total) {
-        start(isExclusive, false, run -> {
+    @Test
+    void aStoredRunWhoseHandlersHaveOverlappedKeepsItsResult() {
+        lab.store.load("overlapping-handlers.txt");
+        deploy(run -> {
             run.onSignal = item -> run.total += run.price(item);
             return run.totalOf(3);
         });
-        signalAll("100", "20");
-        lab.pass(Duration.ofSeconds(10));
-        beans.executor = new ExecutorSettings(!isExclusive, false);
-        lab.killAll();
-        beans.signal("w", "3");
-        lab.pass(Duration.ofMinutes(10));
 
-        assertThat(beans.result("w")).isIn(isExclusive ? List.of(total) : List.of("100", "20", total));
+        beans.signal("w", "3");
+
+        assertThat(beans.result("w")).as("the signal of 20 has overwritten that of 100").isEqualTo("23");
     }
 
     @ParameterizedTest
     @CsvSource({"CANCELED, call", "CANCELED, task", "FAILED, call", "FAILED, task"})
     void theEndOfARunStopsTheWaitingSignalsBeforeTheirSteps(WorkflowStatus end, String kind) {
-        start(true, false, run -> {
+        start(run -> {
             run.onSignal = item -> run.total += kind.equals("call")
                     ? run.price(item)
                     : run.flow.async(() -> run.price(item)).join();
@@ -226,7 +224,7 @@ class WorkflowHandlerTests {
     @ParameterizedTest
     @ValueSource(strings = {"approve", "other"})
     void aTimeoutDoesNotOvertakeASignalThatWaitsForAnotherHandler(String signal) {
-        start(true, false, run -> {
+        start(run -> {
             run.onSignal = item -> run.total += item.equals("100") ? run.price(item) : 0;
             return "" + run.flow.await(Duration.ofSeconds(12), () -> run.items.contains("approve"));
         });
@@ -237,10 +235,9 @@ class WorkflowHandlerTests {
         assertThat(beans.result("w")).isEqualTo("" + signal.equals("approve"));
     }
 
-    @ParameterizedTest
-    @ValueSource(booleans = {false, true})
-    void aLockExcludesTheRunMethodTasksAndHandlersInTheirOrder(boolean isStrict) {
-        start(isStrict, isStrict, run -> {
+    @Test
+    void aLockExcludesTheRunMethodTasksAndHandlersInTheirOrder() {
+        start(run -> {
             run.onSignal = item -> add(run, item);
             Task<?> task = run.flow.async(() -> add(run, "1000"));
             add(run, "100");
@@ -268,7 +265,7 @@ class WorkflowHandlerTests {
 
     @Test
     void theWaitForALockEndsByItsTimeoutOrACancellation() {
-        start(false, false, run -> {
+        start(run -> {
             run.lock.lock();
             run.flow
                     .async(() -> {
@@ -291,7 +288,7 @@ class WorkflowHandlerTests {
 
     @Test
     void aTaskThatEndsWithALockStalls() {
-        start(false, false, run -> {
+        start(run -> {
             run.flow.async(run.lock::lock);
             return "";
         });
@@ -302,7 +299,7 @@ class WorkflowHandlerTests {
     @ParameterizedTest
     @CsvSource({"this, synchronized method", "monitor, field monitor", "lock, field ofJdk", "task, field ofJdk"})
     void aWaitWithALockOfTheJdkStallsBeforeItsStep(String kind, String reason) {
-        start(true, true, run -> {
+        start(run -> {
             Supplier<String> locked = () -> {
                 run.ofJdk.lock();
                 try {
@@ -323,15 +320,12 @@ class WorkflowHandlerTests {
 
         beans.assertStalled("w", reason, "WorkflowContext.newLock");
         assertThat(beans.calls).isEmpty();
-
-        beans.executor = ExecutorSettings.UNSET;
-        lab.killAll();
-        assertThat(beans.result("w")).isEqualTo("pay");
     }
 
     @Test
-    void aRunThatHasSharedAMonitorWithASignalGoesOnUnderStrictRuns() {
-        start(false, false, run -> {
+    void aStoredRunThatHasSharedAMonitorWithASignalGoesOn() {
+        lab.store.load("shared-monitor.txt");
+        deploy(run -> {
             run.onSignal = item -> {
                 synchronized (run) {
                     run.total++;
@@ -342,9 +336,6 @@ class WorkflowHandlerTests {
             }
             return run.next() + run.total;
         });
-        beans.signal("w", "a");
-        beans.executor = new ExecutorSettings(true, true);
-        lab.killAll();
         beans.signal("w", "b");
 
         assertThat(beans.result("w")).isEqualTo("b2");
@@ -352,8 +343,8 @@ class WorkflowHandlerTests {
 
     @Test
     void aHandlerKeepsOthersWaitingAfterACaughtCancellation() {
-        start(true, false, run -> {
-            run.onSignal = item -> run.total += run.price(item);
+        start(run -> {
+            run.onSignal = item -> run.total += Integer.parseInt(run.shop.stubborn(item).join());
             try {
                 return run.totalOf(2);
             } catch (WorkflowCancellation ignored) {
@@ -368,9 +359,9 @@ class WorkflowHandlerTests {
     }
 
     @Test
-    void underStrictRunsNoBranchSeesTheThreadLocalsOfItsParent() {
+    void noBranchSeesTheThreadLocalsOfItsParent() {
         ThreadLocal<String> tenant = ThreadLocal.withInitial(() -> "none");
-        start(true, true, run -> {
+        start(run -> {
             tenant.set("acme");
             try {
                 run.onSignal = item -> run.items.add(tenant.get());

@@ -7,7 +7,6 @@ import dev.inlay.workflow.StartOptions;
 import dev.inlay.workflow.WorkflowFailure;
 import dev.inlay.workflow.internal.BeanLab.Script;
 import dev.inlay.workflow.internal.BeanLab.Scripted;
-import dev.inlay.workflow.internal.typed.ExecutorSettings;
 import dev.inlay.workflow.internal.typed.declaration.QueueSettings;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -16,8 +15,8 @@ import java.util.Map;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
+import org.junit.jupiter.params.provider.ValueSource;
 import reactor.core.publisher.Mono;
 
 /** In each state of a run, a message is acted on, or its sender is refused. */
@@ -74,9 +73,9 @@ class WorkflowMessageStateTests {
         }
         switch (run.input.equals("next") ? State.WAITING : state) {
             case IN_ACTIVITY, CANCELLED_IN_ACTIVITY, TIMED_OUT_IN_ACTIVITY ->
-                run.shop.slow("work").block();
+                run.shop.stubborn("work").join();
             case CONTINUING, RETURNED, FAILING -> {
-                run.flow.async(() -> run.shop.slow("mail").block());
+                run.flow.async(() -> run.shop.stubborn("mail").join());
                 run.flow.sleep(Duration.ofSeconds(1));
                 if (state == State.FAILING) {
                     throw new WorkflowFailure("declined");
@@ -154,10 +153,9 @@ class WorkflowMessageStateTests {
     }
 
     @ParameterizedTest
-    @CsvSource({"mail, false", "mail, true", "condition, false", "condition, true", "two steps, true"})
-    void aMessageThatOnlySetsAFieldAfterTheReturnNeedsCodeThatAwaitsIt(String task, boolean isStrict) {
+    @ValueSource(strings = {"mail", "condition", "two steps"})
+    void aMessageThatOnlySetsAFieldAfterTheReturnNeedsCodeThatAwaitsIt(String task) {
         beans = new BeanLab(1, 2, false);
-        beans.executor = new ExecutorSettings(isStrict, isStrict);
         beans.deploy(run -> {
             switch (task) {
                 case "mail" -> run.flow.async(() -> run.shop.slow("mail").block());
@@ -175,16 +173,12 @@ class WorkflowMessageStateTests {
             assertThat(beans.calls).containsExactly("tea cup");
             return;
         }
-        if (isStrict) {
-            assertThatThrownBy(() -> beans.signal("w", "tea")).hasMessageContaining("is about to end");
-        } else {
-            beans.signal("w", "tea");
-        }
+        assertThatThrownBy(() -> beans.signal("w", "tea")).hasMessageContaining("is about to end");
         assertThatThrownBy(() -> beans.update("w", "1", "cup")).hasMessageContaining("has ended");
         beans.lab.killAll();
         beans.result("w");
         assertThat(beans.query(beans.client().query(Script.class, "w", Script::items)))
-                .isEqualTo(isStrict ? List.of() : List.of("tea"));
+                .isEmpty();
     }
 
     @Test
@@ -211,7 +205,7 @@ class WorkflowMessageStateTests {
         beans = new BeanLab(1, 2, false);
         beans.deploy(run -> {
             run.onSignal = item -> run.items.add(item.startsWith("pay") ? run.shop.echo(item) : "");
-            return run.shop.slow("work").block() + run.shop.echo("ship");
+            return run.shop.stubborn("work").join() + run.shop.echo("ship");
         });
         beans.start("w", "");
         beans.cancel("w");

@@ -89,7 +89,7 @@ class WorkflowQueueTests extends QueueScenarios {
 
     @Test
     void aWorkflowThatIsCancelledKeepsItsPermitUntilItsActivityHasEnded() {
-        deploy(1, null, null, run -> run.flow.async(() -> run.shop.slow(run.flow.id())) + run.next());
+        deploy(1, null, null, run -> run.flow.async(() -> run.shop.stubborn(run.flow.id())) + run.next());
         Stream.of("a", "b").forEach(id -> beans.start(id, ""));
 
         beans.lab.result(beans.client().cancel("a"));

@@ -205,7 +205,7 @@ class WorkflowRetryTests {
     @Test
     void aResultAndASignalThatCameAfterTheFailureAreKept() {
         start(run -> {
-            var slow = run.flow.async(() -> run.shop.slow("pack").block());
+            var slow = run.flow.async(() -> run.shop.stubborn("pack").join());
             return run.shop.echo("ship") + slow.join() + run.next();
         });
         lab.pass(Duration.ofSeconds(30));

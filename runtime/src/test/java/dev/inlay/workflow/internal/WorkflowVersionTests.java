@@ -3,8 +3,6 @@ package dev.inlay.workflow.internal;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import ch.qos.logback.classic.Level;
-import dev.inlay.component.LogLines;
 import dev.inlay.pubsub.PublishRequest;
 import dev.inlay.workflow.WorkflowCallException;
 import dev.inlay.workflow.WorkflowFailure;
@@ -257,16 +255,10 @@ class WorkflowVersionTests {
     }
 
     @Test
-    void aSignalThatTheNewerVersionHasDroppedIsRefusedOnlyByAStrictContract() {
+    void aSignalThatTheNewerVersionHasDroppedIsRefused() {
         beans.deploy(CompiledCode.of(NEW));
         beans.send(beans.calls(0, "Second").start("w", "''"));
-        try (LogLines log = new LogLines("dapr.runtime.wfengine")) {
-            beans.send(beans.calls(0, "First").signal("w", "remind"));
-            assertThat(log.at(Level.WARN)).singleElement().asString().contains("ignores an event");
-        }
 
-        beans.isStrict = true;
-        beans.deploy(CompiledCode.of(NEW));
         assertRefused(beans.calls(0, "First").signal("w", "remind"), "it runs version 2, which has no signal 'remind'");
         assertThat(beans.info("w").status()).isEqualTo(WorkflowStatus.RUNNING);
     }

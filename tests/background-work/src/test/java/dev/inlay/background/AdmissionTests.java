@@ -2,7 +2,6 @@ package dev.inlay.background;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.inlay.internal.call.MethodLimits;
 import dev.inlay.workflow.BlockingWorkflowClient;
 import dev.inlay.workflow.WorkflowClient;
 import java.util.List;
@@ -35,14 +34,14 @@ class AdmissionTests extends BackgroundContract {
             open.incrementAndGet();
             end.await();
         };
-        List<Script> burst = submit(12, kind, released, method, script -> released.getBean(TransactionTemplate.class)
+        List<Script> burst = submit(12, kind, standard, method, script -> standard.getBean(TransactionTemplate.class)
                 .executeWithoutResult(service));
         until(() -> open.get() >= Office.POOL_SIZE - 2);
 
-        Script other = submit(kind, released, "retried", script -> note(released, script));
+        Script other = submit(kind, standard, "retried", script -> note(standard, script));
         awaitReturn(other);
 
-        assertThat(notes(released, other)).isOne();
+        assertThat(notes(standard, other)).isOne();
         assertThat(open).hasValue(Office.POOL_SIZE - 2);
         end.countDown();
         burst.forEach(BackgroundContract::awaitReturn);
@@ -53,36 +52,43 @@ class AdmissionTests extends BackgroundContract {
     @EnumSource
     void a_method_at_its_limit_holds_up_no_other(Kind kind) {
         AtomicInteger running = new AtomicInteger();
-        List<Script> burst = submit(2 * CONCURRENCY, kind, latest, "plain", script -> {
+        List<Script> burst = submit(2 * CONCURRENCY, kind, configured, "plain", script -> {
             running.incrementAndGet();
             end.await();
         });
         until(() -> running.get() >= CONCURRENCY);
 
-        awaitReturn(submit(kind, latest, "transactional", script -> {}));
+        awaitReturn(submit(kind, configured, "transactional", script -> {}));
 
         assertThat(running).hasValue(CONCURRENCY);
         end.countDown();
         burst.forEach(BackgroundContract::awaitReturn);
     }
 
-    /** No release has tasks, so they always have the limit. */
     @ParameterizedTest
-    @EnumSource(mode = EnumSource.Mode.EXCLUDE, names = "TASK")
-    void calls_of_a_released_program_can_wait_for_each_other(Kind kind) {
-        CyclicBarrier all = new CyclicBarrier(MethodLimits.RECOMMENDED + 1);
+    @EnumSource
+    void a_method_has_64_calls_at_a_time_by_default(Kind kind) {
+        AtomicInteger running = new AtomicInteger();
+        List<Script> burst = submit(70, kind, standard, "plain", script -> {
+            running.incrementAndGet();
+            end.await();
+        });
+        until(() -> running.get() >= 64);
 
-        submit(all.getParties(), kind, released, "plain", script -> all.await())
-                .forEach(BackgroundContract::awaitReturn);
+        awaitReturn(submit(kind, standard, "transactional", script -> {}));
+
+        assertThat(running).hasValue(64);
+        end.countDown();
+        burst.forEach(BackgroundContract::awaitReturn);
     }
 
     @ParameterizedTest
     @EnumSource
     void work_that_has_all_places_can_await_workflows(Kind kind) {
         CyclicBarrier all = new CyclicBarrier(CONCURRENCY);
-        BlockingWorkflowClient workflows = latest.getBean(WorkflowClient.class).blocking();
+        BlockingWorkflowClient workflows = configured.getBean(WorkflowClient.class).blocking();
 
-        submit(CONCURRENCY, kind, latest, "plain", script -> {
+        submit(CONCURRENCY, kind, configured, "plain", script -> {
                     all.await();
                     String inner = new Script(nothing -> {}).id;
                     workflows.result(

@@ -32,7 +32,7 @@ class AdviceTests extends BackgroundContract {
         for (Kind kind : Kind.values()) {
             for (String method : List.of("plain", "async", "asyncFuture", "future", "mono", "flux")) {
                 if (kind.has(method)) {
-                    scripts.put(kind + " " + method, submit(kind, released, method, Script::failOnce));
+                    scripts.put(kind + " " + method, submit(kind, standard, method, Script::failOnce));
                 }
             }
         }
@@ -48,7 +48,7 @@ class AdviceTests extends BackgroundContract {
 
         submit(
                 kind,
-                released,
+                standard,
                 "async",
                 script -> seen.complete(Thread.currentThread().getName() + " "
                         + TransactionSynchronizationManager.isActualTransactionActive()));
@@ -60,7 +60,7 @@ class AdviceTests extends BackgroundContract {
     void a_direct_call_of_an_async_method_still_returns_at_once() {
         Script script = new Script(waiting -> end.await(LIMIT.toSeconds(), TimeUnit.SECONDS));
 
-        released.getBean(Office.Desk.class).async(script.id);
+        standard.getBean(Office.Desk.class).async(script.id);
 
         assertThat(script.returned).isNotDone();
         end.countDown();
@@ -70,24 +70,24 @@ class AdviceTests extends BackgroundContract {
     @ParameterizedTest
     @EnumSource
     void each_retry_of_spring_has_its_own_transaction(Kind kind) {
-        Script retried = submit(kind, released, "retried", script -> {
-            note(released, script);
+        Script retried = submit(kind, standard, "retried", script -> {
+            note(standard, script);
             script.failOnce();
         });
 
         awaitReturn(retried);
         assertThat(retried.failure).isNotDone();
         assertThat(retried.runs).hasValue(2);
-        assertThat(notes(released, retried)).isOne();
+        assertThat(notes(standard, retried)).isOne();
     }
 
     @ParameterizedTest
     @EnumSource
     void a_cached_result_replaces_the_call(Kind kind) {
         Script script = new Script(nothing -> {});
-        assertThat(released.getBean(Office.Desk.class).cached(script.id)).isEqualTo(script.id);
+        assertThat(standard.getBean(Office.Desk.class).cached(script.id)).isEqualTo(script.id);
 
-        kind.submit(released, "cached", script.id);
+        kind.submit(standard, "cached", script.id);
 
         until(() -> script.calls.get() == 2);
         assertThat(script.runs).hasValue(1);
@@ -96,24 +96,22 @@ class AdviceTests extends BackgroundContract {
     @ParameterizedTest
     @EnumSource
     void authorization_and_validation_apply(Kind kind) {
-        assertThat(submit(kind, released, "secured", script -> {}).failure)
+        assertThat(submit(kind, standard, "secured", script -> {}).failure)
                 .succeedsWithin(LIMIT)
                 .isInstanceOf(AuthenticationException.class);
-        assertThat(submit(kind, released, "validated", script -> {}).failure)
+        assertThat(submit(kind, standard, "validated", script -> {}).failure)
                 .succeedsWithin(LIMIT)
                 .isInstanceOf(ConstraintViolationException.class);
     }
 
     @ParameterizedTest
     @CsvSource({"hidden, is private", "fixed, is final", "shared, no proxy applies its @Transactional"})
-    void a_method_that_its_proxy_cannot_intercept_is_refused_with_the_latest_defaults(String name, String problem)
+    void a_method_that_its_proxy_cannot_intercept_is_refused(String name, String problem)
             throws NoSuchMethodException {
         Class<?> proxy = new ProxyFactory(new Unreachable()).getProxy().getClass();
         Method method = Unreachable.class.getDeclaredMethod(name);
 
-        BackgroundMethods.of(released).check(proxy, method, BackgroundMethods.Kind.JOB, IllegalStateException::new);
-        assertThatThrownBy(() -> BackgroundMethods.of(latest)
-                        .check(proxy, method, BackgroundMethods.Kind.JOB, IllegalStateException::new))
+        assertThatThrownBy(() -> BackgroundMethods.of(standard).check(proxy, method, IllegalStateException::new))
                 .hasMessageContaining(problem);
     }
 
@@ -132,6 +130,6 @@ class AdviceTests extends BackgroundContract {
     void a_direct_call_of_a_durable_method_is_an_ordinary_call() {
         Script script = new Script(Script::failOnce);
 
-        assertThatThrownBy(() -> released.getBean(Tasks.class).plain(script.id)).hasMessage("not yet");
+        assertThatThrownBy(() -> standard.getBean(Tasks.class).plain(script.id)).hasMessage("not yet");
     }
 }

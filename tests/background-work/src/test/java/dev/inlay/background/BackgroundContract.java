@@ -37,11 +37,11 @@ abstract class BackgroundContract {
     static final Duration LIMIT = Duration.ofSeconds(60);
     static final int CONCURRENCY = 6;
 
-    /** Has the original defaults, apart from those for advice. */
-    static ConfigurableApplicationContext released;
+    /** Sets no property. */
+    static ConfigurableApplicationContext standard;
 
-    /** Has the latest defaults, tenants and a stored context, and has crashed twice. */
-    static ConfigurableApplicationContext latest;
+    /** Has a low concurrency, tenants and a stored context, and has crashed twice. */
+    static ConfigurableApplicationContext configured;
 
     final CountDownLatch end = new CountDownLatch(1);
 
@@ -58,11 +58,10 @@ abstract class BackgroundContract {
     }
 
     private static void start(Path home) {
-        released = Office.start(home.resolve("released"), "inlay.background.spring-advice=true");
-        latest = Office.start(
-                home.resolve("latest"),
+        standard = Office.start(home.resolve("standard"));
+        configured = Office.start(
+                home.resolve("configured"),
                 "tenants=true",
-                "inlay.defaults=2",
                 "inlay.background.concurrency=" + CONCURRENCY,
                 "inlay.background.context.mdc=request",
                 "inlay.background.context.baggage=plan",
@@ -74,8 +73,8 @@ abstract class BackgroundContract {
     }
 
     private static void stop(Path home) throws IOException {
-        released.close();
-        latest.close();
+        standard.close();
+        configured.close();
         FileSystemUtils.deleteRecursively(home);
     }
 
@@ -88,7 +87,7 @@ abstract class BackgroundContract {
 
     static HintStore crashes() {
         return SideStore.unobserved(
-                latest.getBean(InlayRuntime.class).client(LazyWorkflows.class).context(),
+                configured.getBean(InlayRuntime.class).client(LazyWorkflows.class).context(),
                 "crashes",
                 CrashCounter.MEMORY);
     }

@@ -35,18 +35,18 @@ class ContextTests extends BackgroundContract {
         MDC.put("user", "ann");
 
         for (String method : List.of("plain", "async", "mono")) {
-            assertThat(contextIn(kind, latest, method))
+            assertThat(contextIn(kind, configured, method))
                     .as(method)
                     .succeedsWithin(LIMIT)
                     .isEqualTo("n&rth=\u00f6 7 null gold");
         }
-        assertThat(contextIn(kind, released, "plain"))
+        assertThat(contextIn(kind, standard, "plain"))
                 .succeedsWithin(LIMIT)
                 .asString()
                 .startsWith("null null null");
         Office.TENANT.remove();
         MDC.clear();
-        assertThat(contextIn(kind, latest, "async")).succeedsWithin(LIMIT).isEqualTo("null null null gold");
+        assertThat(contextIn(kind, configured, "async")).succeedsWithin(LIMIT).isEqualTo("null null null gold");
     }
 
     private static CompletableFuture<String> contextIn(Kind kind, BeanFactory app, String method) {
@@ -72,7 +72,7 @@ class ContextTests extends BackgroundContract {
     void a_context_that_is_too_large_is_refused(Kind kind) {
         MDC.put("request", "x".repeat(3000));
 
-        assertThatThrownBy(() -> submit(kind, latest, "plain", script -> {}))
+        assertThatThrownBy(() -> submit(kind, configured, "plain", script -> {}))
                 .hasMessageContaining("inlay.background.context.max-size")
                 .hasMessageNotContaining("xxx");
     }
@@ -84,7 +84,7 @@ class ContextTests extends BackgroundContract {
 
         IntStream.range(0, tenants.size()).forEach(index -> {
             Office.TENANT.set(tenants.get(index));
-            submit(Kind.LISTENER, latest, "batch", script -> seen.put(index, String.valueOf(Office.TENANT.get())));
+            submit(Kind.LISTENER, configured, "batch", script -> seen.put(index, String.valueOf(Office.TENANT.get())));
         });
 
         until(() -> seen.size() == tenants.size());
@@ -97,7 +97,7 @@ class ContextTests extends BackgroundContract {
         String id = new Script(script -> seen.add(Office.TENANT.get())).id;
         Office.TENANT.set("north");
 
-        latest.getBean(WorkflowClient.class).blocking().start(Office.Tour.class, id, tour -> tour.run(id, false));
+        configured.getBean(WorkflowClient.class).blocking().start(Office.Tour.class, id, tour -> tour.run(id, false));
 
         until(() -> seen.size() == 3);
         assertThat(seen).containsOnly("north");
@@ -109,9 +109,9 @@ class ContextTests extends BackgroundContract {
         CompletableFuture<String> seen = new CompletableFuture<>();
         Office.TENANT.set("north");
 
-        submit(kind, latest, "plain", script -> {
+        submit(kind, configured, "plain", script -> {
             script.failOnce();
-            submit(Kind.TASK, latest, "plain", next -> seen.complete(Office.TENANT.get()));
+            submit(Kind.TASK, configured, "plain", next -> seen.complete(Office.TENANT.get()));
         });
 
         assertThat(seen).succeedsWithin(LIMIT).isEqualTo("north");
@@ -123,7 +123,7 @@ class ContextTests extends BackgroundContract {
         String id = new Script(script -> seen.complete(Office.TENANT.get())).id;
         Office.TENANT.set("north");
 
-        latest.getBean(JobClient.class)
+        configured.getBean(JobClient.class)
                 .enqueue(Tasks.class, tasks -> tasks.plain(id))
                 .contextWrite(Context.of("tenant", "south"))
                 .block(LIMIT);

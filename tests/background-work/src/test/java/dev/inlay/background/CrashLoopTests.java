@@ -34,7 +34,7 @@ class CrashLoopTests extends BackgroundContract {
     @ParameterizedTest
     @EnumSource(names = {"JOB", "TASK"})
     void a_job_that_has_ended_processes_is_a_failed_trigger_and_other_work_runs(Kind kind) {
-        BlockingJobClient jobs = latest.getBean(JobClient.class).blocking();
+        BlockingJobClient jobs = configured.getBean(JobClient.class).blocking();
         Script poison = new Script(script -> {});
         String name = kind == Kind.JOB ? "plain-" + poison.id : TaskNames.of("Tasks.plain", poison.id);
         Instant due = Instant.now().minusSeconds(60);
@@ -48,14 +48,14 @@ class CrashLoopTests extends BackgroundContract {
                     tasks -> tasks.plain(poison.id),
                     TaskOptions.at(due).withKey(poison.id));
         }
-        new CrashRemains(latest).ofJob(kind == Kind.JOB ? "Desk.plain" : "Tasks.plain", name);
+        new CrashRemains(configured).ofJob(kind == Kind.JOB ? "Desk.plain" : "Tasks.plain", name);
 
         jobs.resume(method);
 
         until(() -> jobs.get(name) == null);
-        awaitReturn(submit(kind, latest, "plain", script -> {}));
+        awaitReturn(submit(kind, configured, "plain", script -> {}));
         assertThat(poison.runs).hasValue(0);
-        FailedTriggers failed = latest.getBean(InlayRuntime.class).client(FailedTriggers.class);
+        FailedTriggers failed = configured.getBean(InlayRuntime.class).client(FailedTriggers.class);
         assertThat(Objects.requireNonNull(failed.list(100).block(LIMIT)).triggers())
                 .filteredOn(trigger -> trigger.key().name().equals(name))
                 .singleElement()
@@ -69,14 +69,14 @@ class CrashLoopTests extends BackgroundContract {
 
     @Test
     void a_task_that_has_ended_processes_calls_the_method_for_its_failure() {
-        BlockingJobClient jobs = latest.getBean(JobClient.class).blocking();
+        BlockingJobClient jobs = configured.getBean(JobClient.class).blocking();
         Script poison = new Script(script -> {});
         jobs.pause("Tasks.watched");
         String name = jobs.enqueue(
                 Tasks.class,
                 tasks -> tasks.watched(poison.id),
                 TaskOptions.at(Instant.now().minusSeconds(60)));
-        new CrashRemains(latest).ofJob("Tasks.watched", name);
+        new CrashRemains(configured).ofJob("Tasks.watched", name);
 
         jobs.resume("Tasks.watched");
 
@@ -87,7 +87,7 @@ class CrashLoopTests extends BackgroundContract {
     @Test
     void an_activity_that_has_ended_processes_is_set_aside_and_other_work_runs() throws IOException {
         CompletableFuture<String> workflow = new CompletableFuture<>();
-        Script poison = submit(Kind.ACTIVITY, released, "plain", script -> {
+        Script poison = submit(Kind.ACTIVITY, standard, "plain", script -> {
             workflow.complete(ActivityContext.current().workflowId());
             end.await();
         });
@@ -99,30 +99,30 @@ class CrashLoopTests extends BackgroundContract {
         Logger root = (Logger) LoggerFactory.getLogger(Logger.ROOT_LOGGER_NAME);
         root.addAppender(log);
         try {
-            new CrashRemains(latest).ofActivity(released, workflow.join());
+            new CrashRemains(configured).ofActivity(standard, workflow.join());
             until(() -> log.list.stream()
                     .anyMatch(line -> line.getFormattedMessage().contains("instances have ended 5 times")));
         } finally {
             root.detachAppender(log);
         }
 
-        awaitReturn(submit(Kind.ACTIVITY, latest, "plain", script -> {}));
+        awaitReturn(submit(Kind.ACTIVITY, configured, "plain", script -> {}));
         assertThat(poison.runs).hasValue(1);
     }
 
     @Test
     void a_step_that_has_ended_processes_before_its_events_were_stored_is_set_aside() {
         CompletableFuture<Attempt> running = new CompletableFuture<>();
-        submit(Kind.ACTIVITY, latest, "plain", script -> {
+        submit(Kind.ACTIVITY, configured, "plain", script -> {
             running.complete(Attempt.current());
             end.await();
         });
         Attempt attempt = assertThat(running).succeedsWithin(LIMIT).actual();
-        BlockingWorkflowClient workflows = latest.getBean(BlockingWorkflowClient.class);
+        BlockingWorkflowClient workflows = configured.getBean(BlockingWorkflowClient.class);
         String name =
                 Objects.requireNonNull(workflows.get(attempt.workflowId())).name();
         // The history has three events before the step that gets the result.
-        new CrashRemains(latest).ofStep(name, attempt.executionId(), 3);
+        new CrashRemains(configured).ofStep(name, attempt.executionId(), 3);
 
         end.countDown();
 
@@ -144,11 +144,11 @@ class CrashLoopTests extends BackgroundContract {
                 });
         crashes().write(key, "crashes=4".getBytes(StandardCharsets.UTF_8)).block(LIMIT);
 
-        kind.submit(latest, "plain", poison.id);
+        kind.submit(configured, "plain", poison.id);
 
         until(() -> new String(Objects.requireNonNull(crashes().read(key).block(LIMIT)), StandardCharsets.UTF_8)
                 .contains("notBefore="));
-        awaitReturn(submit(kind, latest, "plain", script -> {}));
+        awaitReturn(submit(kind, configured, "plain", script -> {}));
         assertThat(poison.runs).hasValue(0);
     }
 }

@@ -7,7 +7,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.springframework.context.ConfigurableApplicationContext;
 
-/** Both shared applications have tasks, and so a thread each that keeps the JVM running. */
+/** Both shared applications have background work, and so a thread each that keeps the JVM running. */
 class KeepAliveTests extends BackgroundContract {
 
     private static long keepAliveThreads() {
@@ -17,12 +17,12 @@ class KeepAliveTests extends BackgroundContract {
     }
 
     @Test
-    void only_the_latest_defaults_and_tasks_keep_an_application_without_a_web_server_alive(@TempDir Path home) {
+    void background_work_keeps_an_application_without_a_web_server_alive_unless_it_opts_out(@TempDir Path home) {
         assertThat(keepAliveThreads()).isEqualTo(2);
-        try (ConfigurableApplicationContext ignored = Office.start(home, "tasks=false")) {
+        try (ConfigurableApplicationContext ignored = Office.start(home, "inlay.background.keep-alive=false")) {
             assertThat(keepAliveThreads()).isEqualTo(2);
         }
-        try (ConfigurableApplicationContext ignored = Office.start(home, "tasks=false", "inlay.defaults=2")) {
+        try (ConfigurableApplicationContext ignored = Office.start(home, "tasks=false")) {
             assertThat(keepAliveThreads()).isEqualTo(3);
         }
         until(() -> keepAliveThreads() == 2);

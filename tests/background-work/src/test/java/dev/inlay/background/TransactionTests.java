@@ -27,58 +27,58 @@ class TransactionTests extends BackgroundContract {
     void a_stopped_job_that_ignores_its_interrupt_commits_nothing() {
         CompletableFuture<Boolean> written = new CompletableFuture<>();
         CompletableFuture<Boolean> stopped = new CompletableFuture<>();
-        Script deaf = submit(Kind.JOB, released, "transactional", script -> {
-            note(released, script);
+        Script deaf = submit(Kind.JOB, standard, "transactional", script -> {
+            note(standard, script);
             written.complete(true);
             stopped.join();
         });
         assertThat(written).succeedsWithin(LIMIT);
 
-        released.getBean(JobClient.class).blocking().cancel("transactional-" + deaf.id);
+        standard.getBean(JobClient.class).blocking().cancel("transactional-" + deaf.id);
         stopped.complete(true);
 
         assertThat(deaf.failure).succeedsWithin(LIMIT).isInstanceOf(CancellationException.class);
-        assertThat(notes(released, deaf)).isZero();
+        assertThat(notes(standard, deaf)).isZero();
     }
 
     @ParameterizedTest
     @EnumSource
     void a_transactional_method_can_choose_its_tenant(Kind kind) {
-        Script routed = submit(kind, latest, "transactional", script -> {
+        Script routed = submit(kind, configured, "transactional", script -> {
             Office.TENANT.set("north");
-            note(latest, script);
+            note(configured, script);
             Office.TENANT.remove();
         });
 
         awaitReturn(routed);
-        assertThat(notes(latest, routed)).isZero();
+        assertThat(notes(configured, routed)).isZero();
         Office.TENANT.set("north");
-        assertThat(notes(latest, routed)).isOne();
+        assertThat(notes(configured, routed)).isOne();
     }
 
     @Test
     void an_activity_commits_once_for_a_tenant_that_has_the_table() {
-        ExactlyOnce once = Objects.requireNonNull(latest.getBean(ActivityTransactions.class)
+        ExactlyOnce once = Objects.requireNonNull(configured.getBean(ActivityTransactions.class)
                 .of(Office.Desk.class, ClassUtils.getMethod(Work.class, "transactional", String.class)));
-        Script script = new Script(running -> note(latest, running));
+        Script script = new Script(running -> note(configured, running));
         Mono<String> code = Mono.fromCallable(() -> {
             Script.run(script.id);
             return script.runs.toString();
         });
         Office.TENANT.set("south");
-        latest.getBean(JdbcTemplate.class)
+        configured.getBean(JdbcTemplate.class)
                 .execute(
                         "CREATE TABLE inlay_activities (app VARCHAR, id VARCHAR, task INT, done INT, result VARBINARY, changed_at BIGINT, PRIMARY KEY (app, id))");
 
         assertThat(once.run(script.id, 1, null, code).block(LIMIT)).isEqualTo("1");
         assertThat(once.run(script.id, 2, null, code).block(LIMIT)).isEqualTo("1");
 
-        assertThat(notes(latest, script)).isOne();
+        assertThat(notes(configured, script)).isOne();
     }
 
     @Test
     void the_task_of_an_actor_runs_after_its_commit_and_not_after_a_failed_call() {
-        BlockingJobClient jobs = latest.getBean(JobClient.class).blocking();
+        BlockingJobClient jobs = configured.getBean(JobClient.class).blocking();
         CompletableFuture<String> tenant = new CompletableFuture<>();
         Script lost = new Script(script -> {});
         Script kept = new Script(script -> tenant.complete(Office.TENANT.get()));
@@ -89,7 +89,7 @@ class TransactionTests extends BackgroundContract {
                             assertNoTask(jobs, kept);
                         })
                         .id);
-        ActorClient actors = latest.getBean(ActorClient.class);
+        ActorClient actors = configured.getBean(ActorClient.class);
         Office.TENANT.set("north");
 
         assertThatThrownBy(() -> actors.blocking().invoke(clerk, "delegate", lost.id, String.class))
@@ -107,15 +107,15 @@ class TransactionTests extends BackgroundContract {
 
     @Test
     void a_task_that_outlasts_its_timeout_is_rolled_back_and_retried() {
-        Script late = submit(Kind.TASK, released, "impatient", script -> {
+        Script late = submit(Kind.TASK, standard, "impatient", script -> {
             if (script.runs.get() == 1) {
-                note(released, script);
+                note(standard, script);
                 assertThatThrownBy(end::await).isInstanceOf(InterruptedException.class);
             }
         });
 
         awaitReturn(late);
         assertThat(late.runs).hasValueGreaterThan(1);
-        assertThat(notes(released, late)).isZero();
+        assertThat(notes(standard, late)).isZero();
     }
 }

@@ -98,7 +98,6 @@ class StrandedWorkTests {
                         "--spring.main.banner-mode=off",
                         "--spring.application.name=shop",
                         "--inlay.isolated=false",
-                        "--inlay.contract.strict=true",
                         "--inlay.jobs.exclude=" + excluded,
                         "--inlay.dashboard.enabled=" + (type != WebApplicationType.NONE),
                         "--inlay.dashboard.token=" + TOKEN,

@@ -18,7 +18,6 @@ import dev.inlay.workflow.WorkflowContext;
 import dev.inlay.workflow.WorkflowFailure;
 import dev.inlay.workflow.internal.LazyWorkflows;
 import dev.inlay.workflow.internal.typed.BeanWorkflows;
-import dev.inlay.workflow.internal.typed.ExecutorSettings;
 import dev.inlay.workflow.internal.typed.activity.ActivityBean;
 import dev.inlay.workflow.internal.typed.declaration.Proxies;
 import dev.inlay.workflow.internal.typed.declaration.QueueSettings;
@@ -97,8 +96,7 @@ class StoredWorkflowClassTests {
         BeanWorkflows workflows = new BeanWorkflows(
                 block,
                 interfaces,
-                task -> DetachedThreads.create(task, "workflow").start(),
-                ExecutorSettings.UNSET);
+                task -> DetachedThreads.create(task, "workflow").start());
         block.engine()
                 .embed(workflows.worker(
                         List.of(Importer.class),

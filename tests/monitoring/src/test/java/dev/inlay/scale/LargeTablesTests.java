@@ -81,7 +81,6 @@ class LargeTablesTests {
                 "--inlay.isolated=false",
                 "--inlay.cluster.store=postgresql",
                 "--inlay.workflows.queues.orders.concurrency=1",
-                "--inlay.pubsub.keep-all-undeliverable=true",
                 "--inlay.dashboard.enabled=true",
                 "--inlay.dashboard.token=" + TOKEN);
         addJobs();

@@ -73,7 +73,7 @@ class MigrationTests {
                 .execute("create role clerk login; create role migrator login; alter schema public owner to migrator;"
                         + " grant create on database postgres to migrator");
         sql = new JdbcTemplate(postgres.getDatabase("migrator", "postgres"));
-        useEveryBlock("migrator", "--inlay.defaults=2", "--inlay.cluster.calls=auto");
+        useEveryBlock("migrator", "--inlay.cluster.calls=auto");
         createdByInlay = structure();
         script = MigrationScript.of(
                 OutboxFormats.all("PostgreSQL"),
@@ -162,7 +162,6 @@ class MigrationTests {
     void afterFlywayAUserWithoutDdlRightsUsesEveryBlock() {
         useEveryBlock(
                 "clerk",
-                "--inlay.defaults=2",
                 "--inlay.cluster.calls=database",
                 "--spring.flyway.enabled=true",
                 "--spring.flyway.user=migrator",
@@ -199,7 +198,7 @@ class MigrationTests {
                 .containsExactlyInAnyOrderElementsOf(createdByInlay.stream()
                         .map(line -> line.replace("inlay_state", "state").replace("inlay_metadata", "dapr_metadata"))
                         .toList());
-        useEveryBlock("clerk", "--inlay.defaults=2");
+        useEveryBlock("clerk");
         assertThat(column("select key from state")).contains("depot||old", "depot||tea");
         assertThat(column("select instance_id from state_workflows")).contains("tea");
     }

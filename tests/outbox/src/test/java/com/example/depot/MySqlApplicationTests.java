@@ -58,7 +58,6 @@ class MySqlApplicationTests {
                 "--spring.data.jpa.repositories.enabled=false",
                 "--spring.application.name=depot",
                 "--inlay.cluster.store=mysql",
-                "--inlay.defaults=2",
                 "--inlay.host-address=127.0.0.1",
                 "--inlay.isolated=false",
                 "--HOME=" + home);

@@ -47,7 +47,6 @@ class Kiosk {
                         "--HOME=" + home,
                         "--inlay.isolated=false",
                         "--inlay.host-address=127.0.0.1",
-                        "--inlay.defaults=2",
                         "--inlay.cluster.store=mysql",
                         "--inlay.workflows.compact-history=true",
                         "--inlay.background.context.mdc=tenant");

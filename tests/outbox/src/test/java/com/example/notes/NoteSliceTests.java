@@ -29,7 +29,6 @@ import org.springframework.beans.factory.annotation.Autowired;
 import org.springframework.boot.autoconfigure.SpringBootApplication;
 import org.springframework.context.annotation.Import;
 import org.springframework.jdbc.support.JdbcTransactionManager;
-import org.springframework.test.context.TestPropertySource;
 import org.springframework.transaction.PlatformTransactionManager;
 import org.springframework.transaction.annotation.Propagation;
 import org.springframework.transaction.annotation.Transactional;
@@ -39,7 +38,6 @@ import org.springframework.transaction.support.TransactionTemplate;
 @JpaSlice
 @AutoConfigureInlay
 @Import(NoteSliceTests.Notes.class)
-@TestPropertySource(properties = "inlay.outbox.jobs=true")
 @Transactional(propagation = Propagation.NOT_SUPPORTED)
 class NoteSliceTests {
 

@@ -41,7 +41,6 @@ class BusyPoolTests {
         String[] properties = {
             Server.POSTGRESQL.cluster(),
             "--inlay.isolated=false",
-            "--inlay.defaults=2",
             "--spring.datasource.hikari.auto-commit=false"
         };
         busy = Office.start(url, home, properties);

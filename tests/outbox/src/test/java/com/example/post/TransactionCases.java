@@ -20,7 +20,6 @@ final class TransactionCases {
                 home,
                 server.cluster(),
                 "--inlay.isolated=false",
-                "--inlay.defaults=2",
                 "--inlay.state.transactional=true",
                 "--spring.datasource.hikari.auto-commit=" + autoCommit);
         SpringCases spring = new SpringCases(office);

@@ -57,7 +57,6 @@ public record Instance(ConfigurableApplicationContext context) implements AutoCl
                         "spring.main.banner-mode=off",
                         "spring.autoconfigure.exclude=" + R2DBC + (access == Access.JPA ? "" : "," + HIBERNATE),
                         "spring.data.jpa.repositories.enabled=false",
-                        "inlay.defaults=2",
                         "inlay.outbox.create-tables=true",
                         "inlay.cluster.store="
                                 + (pool.getJdbcUrl().startsWith("jdbc:postgresql") ? "postgresql" : "mysql"),

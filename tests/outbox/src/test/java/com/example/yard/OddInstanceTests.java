@@ -79,7 +79,6 @@ class OddInstanceTests {
                         "spring.main.banner-mode=off",
                         "spring.application.name=" + appId,
                         "instance=" + instance,
-                        "inlay.defaults=2",
                         "inlay.outbox.create-tables=true",
                         "inlay.cluster.store=" + store,
                         "inlay.cluster.metadata." + (store.equals("redis") ? "keyPrefix" : "tablePrefix") + "="

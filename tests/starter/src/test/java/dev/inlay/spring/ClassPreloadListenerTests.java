@@ -52,10 +52,12 @@ class ClassPreloadListenerTests {
     }
 
     @ParameterizedTest
-    @CsvSource({"1, , true", "2, , true", "3, , false", "3, always, true", "2, when-needed, false"})
-    void loadsTheClassesOfThePortOnlyIfItAlwaysOpens(String defaults, String port, boolean isLoaded) {
+    @CsvSource({", , true", "postgresql, , false", "postgresql, always, true", ", when-needed, false"})
+    void loadsTheClassesOfThePortOnlyIfItAlwaysOpens(String cluster, String port, boolean isLoaded) {
         lists.put(LIST + "-port", "java.util.Timer");
-        environment.setProperty("inlay.defaults", defaults);
+        if (cluster != null) {
+            environment.setProperty("inlay.cluster.store", cluster);
+        }
         if (port != null) {
             environment.setProperty("inlay.start.port", port);
         }

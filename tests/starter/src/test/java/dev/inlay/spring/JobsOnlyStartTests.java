@@ -85,7 +85,6 @@ class JobsOnlyStartTests {
                 "--server.port=" + port,
                 "--spring.application.name=shop",
                 "--spring.datasource.url=" + postgres.getJdbcUrl("postgres", "postgres"),
-                "--inlay.defaults=3",
                 "--inlay.cluster.store=postgresql",
                 "--logging.pattern.console=%logger %msg%n",
                 "--logging.level.org.springframework.boot.availability=debug");

@@ -9,9 +9,9 @@ import com.google.protobuf.Any;
 import com.google.protobuf.ByteString;
 import dev.inlay.cluster.internal.ClusterStore;
 import dev.inlay.internal.schedule.Retention;
-import dev.inlay.job.internal.store.FailedTriggerStore;
 import dev.inlay.job.internal.store.JobStore;
 import dev.inlay.job.internal.store.ListTooLongException;
+import dev.inlay.job.internal.store.QueuedFailedTriggers;
 import dev.inlay.job.internal.trigger.JobKeys;
 import dev.inlay.job.internal.trigger.Trigger;
 import dev.inlay.protocol.internal.scheduler.NamedJob;
@@ -119,7 +119,7 @@ class RedisJobStoreTests extends FailedTriggerRules {
     @Test
     void manyFailedTriggersAreListedRetriedTrimmedAndDiscarded() {
         JobStore jobs = join("failing");
-        FailedTriggerStore failed = jobs.failedTriggers();
+        QueuedFailedTriggers failed = (QueuedFailedTriggers) jobs.failedTriggers();
         await(Flux.fromIterable(claimMany(jobs))
                 .flatMap(trigger -> jobs.fail(trigger, null, NOW, "no"))
                 .then());
@@ -139,7 +139,7 @@ class RedisJobStoreTests extends FailedTriggerRules {
         await(Flux.fromIterable(retries)
                 .flatMap(retry -> jobs.fail(retry, null, NOW, "again"))
                 .then());
-        await(failed.trim(FAILED, new Retention(300, Long.MAX_VALUE), NOW));
+        await(failed.limitAll(new Retention(300, Long.MAX_VALUE)));
         assertThat(result(failed.list(FAILED, 1, NOW)).triggers())
                 .extracting(FailedTrigger::id)
                 .containsExactly(id);

@@ -103,7 +103,6 @@ final class BeanDependencies implements ActorDependencies, ReminderMethods {
         methods.check(
                 actor,
                 method,
-                BackgroundMethods.Kind.OTHER,
                 problem -> new InvalidActorException(actor, "its method " + method.getName() + " " + problem));
         return methods.create(actor, method, null, BackgroundMethods.Kind.OTHER);
     }

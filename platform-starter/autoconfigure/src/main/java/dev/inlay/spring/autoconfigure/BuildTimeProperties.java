@@ -1,6 +1,5 @@
 package dev.inlay.spring.autoconfigure;
 
-import dev.inlay.spring.internal.VersionedDefaults;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
@@ -64,8 +63,7 @@ final class BuildTimeProperties implements InitializingBean {
     private static Set<String> switchedOn(Environment environment) {
         Set<String> names = new TreeSet<>();
         SWITCHES.forEach((name, isOnByDefault) -> {
-            // Conditions do not see what inlay.defaults adds, so its value may differ from the build.
-            boolean isOn = VersionedDefaults.isExplicit(environment, name)
+            boolean isOn = environment.containsProperty(name)
                     ? !"false".equalsIgnoreCase(environment.getProperty(name))
                     : isOnByDefault;
             if (isOn) {

@@ -14,7 +14,6 @@ import dev.inlay.component.redis.RedisConnectionSettings;
 import dev.inlay.internal.sql.SqlProduct;
 import dev.inlay.spring.InlayProperties;
 import dev.inlay.spring.InlayProperties.Cluster.Store;
-import dev.inlay.spring.internal.VersionedDefaults;
 import dev.inlay.state.internal.InProcessStores;
 import java.time.Duration;
 import java.util.List;
@@ -31,8 +30,6 @@ final class ClusterConfigurer {
 
     /** A shorter lease would end in an ordinary pause of the garbage collector or the database. */
     private static final Duration MIN_LEASE = Duration.ofSeconds(1);
-
-    private static final String CALLS = "inlay.cluster.calls";
 
     private static final List<String> SERVER_FIELDS = List.of("connectionString", "url", "host", "hostaddr");
 
@@ -87,19 +84,19 @@ final class ClusterConfigurer {
     }
 
     private ClusterSettings.Calls calls() {
-        ClusterSettings.Calls calls =
-                ClusterSettings.Calls.valueOf(properties.cluster().calls().name());
-        if (components.store() != Store.REDIS || calls == ClusterSettings.Calls.NETWORK) {
-            return calls;
+        InlayProperties.Cluster.Calls chosen = properties.cluster().calls();
+        boolean isRedis = components.store() == Store.REDIS;
+        if (chosen == null) {
+            return isRedis ? ClusterSettings.Calls.NETWORK : ClusterSettings.Calls.AUTO;
         }
-        if (VersionedDefaults.isExplicit(context.getEnvironment(), CALLS)) {
+        if (isRedis && chosen != InlayProperties.Cluster.Calls.NETWORK) {
             throw new InvalidConfigurationPropertyValueException(
-                    CALLS,
-                    calls.name().toLowerCase(Locale.ROOT),
+                    "inlay.cluster.calls",
+                    chosen.name().toLowerCase(Locale.ROOT),
                     "Calls cannot go through Redis, so its instances need a network between them. Remove this property, or set"
                             + " inlay.cluster.store to postgresql or mysql.");
         }
-        return ClusterSettings.Calls.NETWORK;
+        return ClusterSettings.Calls.valueOf(chosen.name());
     }
 
     private void checkPostgres(boolean hasLibrary) {

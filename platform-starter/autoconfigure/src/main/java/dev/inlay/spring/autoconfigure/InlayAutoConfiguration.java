@@ -16,7 +16,6 @@ import dev.inlay.spring.InlayProperties;
 import dev.inlay.spring.InlayRuntimeCustomizer;
 import dev.inlay.spring.internal.BlockingClients;
 import dev.inlay.spring.internal.UsedComponentsLifecycle;
-import dev.inlay.spring.internal.VersionedDefaults;
 import dev.inlay.spring.internal.call.BackgroundLifecycle;
 import dev.inlay.spring.internal.call.BackgroundShutdown;
 import dev.inlay.spring.internal.contract.ContractLifecycle;
@@ -38,6 +37,7 @@ import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.observation.ObservationRegistry;
 import io.micrometer.tracing.propagation.Propagator;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -84,12 +84,6 @@ public class InlayAutoConfiguration {
 
     @Bean
     @Role(BeanDefinition.ROLE_INFRASTRUCTURE)
-    static VersionedDefaults inlayVersionedDefaults(ConfigurableApplicationContext context) {
-        return new VersionedDefaults(context.getEnvironment());
-    }
-
-    @Bean
-    @Role(BeanDefinition.ROLE_INFRASTRUCTURE)
     static BlockingClients inlayBlockingClients() {
         return new BlockingClients();
     }
@@ -127,7 +121,7 @@ public class InlayAutoConfiguration {
                     "The application has no JsonMapper, or several without a primary one. Add"
                             + " spring-boot-starter-jackson, or mark one mapper with @Primary.");
         }
-        return ApplicationCodec.of(JsonCodec.standard(), properties);
+        return new ApplicationCodec(JsonCodec.standard());
     }
 
     @Bean
@@ -166,7 +160,8 @@ public class InlayAutoConfiguration {
         InlayRuntime runtime = builder.build();
         LazyWorkflows workflows = runtime.client(LazyWorkflows.class);
         workflows.writeDaprReminders(properties.workflows().daprReminders());
-        workflows.compactHistory(properties.workflows().compactHistory());
+        workflows.compactHistory(Objects.requireNonNullElse(
+                properties.workflows().compactHistory(), !properties.workflows().daprReminders()));
         Optional.ofNullable(properties.workflows().retention()).ifPresent(workflows::retain);
         StoredContext stored = context.getBean(StoredContext.class);
         workflows.store(stored);
@@ -245,8 +240,8 @@ public class InlayAutoConfiguration {
     }
 
     @Bean
-    ContractLifecycle inlayContractLifecycle(InlayRuntime runtime, InlayProperties properties) {
-        return new ContractLifecycle(runtime, properties);
+    ContractLifecycle inlayContractLifecycle(InlayRuntime runtime) {
+        return new ContractLifecycle(runtime);
     }
 
     @Bean

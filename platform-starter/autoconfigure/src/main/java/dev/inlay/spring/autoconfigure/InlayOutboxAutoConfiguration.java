@@ -125,15 +125,9 @@ public class InlayOutboxAutoConfiguration {
     @Conditional(OnDatabase.class)
     @ConditionalOnMissingBean
     @ConditionalOnProperty("inlay.outbox.jobs")
-    JobClient inlayJobClient(
-            ObjectProvider<Outbox> outbox,
-            ObjectProvider<TaskSink.Source> tasks,
-            InlayRuntime runtime,
-            InlayProperties properties) {
+    JobClient inlayJobClient(ObjectProvider<Outbox> outbox, ObjectProvider<TaskSink.Source> tasks, InlayRuntime runtime) {
         Outbox enabled = outbox.getIfAvailable();
-        JobClient named = enabled == null
-                ? runtime.client(JobClient.class)
-                : enabled.jobClient(runtime, properties.outbox().orderedJobs());
+        JobClient named = enabled == null ? runtime.client(JobClient.class) : enabled.jobClient(runtime);
         TaskSink.Source transactions = tasks.getIfAvailable();
         return transactions == null ? named : runtime.client(JobChanges.class).withTasks(named, transactions);
     }

@@ -39,7 +39,7 @@ final class ComponentInitFailureAnalyzer extends AbstractFailureAnalyzer<Compone
         if (!failure.source().equals(ClusterDefaults.SOURCE)) {
             cure = "Set the field that the cause names for the component in " + failure.source() + ".";
         } else if (failure.displayName().contains("(state.")) {
-            cure = "Set inlay.state.prefix-new-tables=true, as inlay.defaults=2 does, or choose the names with"
+            cure = "Remove inlay.state.prefix-new-tables=false if it is set, or choose the names with"
                     + " inlay.state.metadata.tablePrefix and inlay.state.metadata.metadataTableName.";
         } else {
             cure =

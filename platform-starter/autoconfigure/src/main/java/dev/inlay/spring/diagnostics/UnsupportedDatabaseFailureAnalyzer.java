@@ -12,8 +12,7 @@ final class UnsupportedDatabaseFailureAnalyzer extends AbstractFailureAnalyzer<U
         return new FailureAnalysis(
                 String.valueOf(failure.getMessage()),
                 "Set inlay.outbox.enabled to false, and do not use the inbox. Events are then published at once, also in"
-                        + " transactions that are rolled back later. The same holds for jobs, which use the outbox"
-                        + " with inlay.defaults=2.",
+                        + " transactions that are rolled back later. The same holds for jobs.",
                 failure);
     }
 }

@@ -50,7 +50,6 @@ record AbsentBeans(
                     type.getSimpleName()
                             + " is the class of Spring's proxy for a bean (cure: name the class of the bean or an interface; instead of bean.getClass(), call AopUtils.getTargetClass(bean))");
         }
-        boolean isStrict = Boolean.TRUE.equals(properties().contract().strict());
         try {
             // A bean that is here, and lacks the annotation, is a mistake.
             WorkerModel worker =
@@ -60,8 +59,8 @@ record AbsentBeans(
                 throw new IllegalArgumentException("no bean of the type " + type.getSimpleName()
                         + " has a method with @Durable (cure: annotate the method that the task calls)");
             }
-            MethodNames names = new MethodNames(worker.methods(), texts, worker.injected(), isStrict);
-            TargetChoice choice = new TargetChoice(worker.injected(), isStrict);
+            MethodNames names = new MethodNames(worker.methods(), texts, worker.injected());
+            TargetChoice choice = new TargetChoice(worker.injected());
             return called -> {
                 AnnotatedJob job = choice.select(type, called, candidates);
                 return target(job, names.of(job));
@@ -79,7 +78,7 @@ record AbsentBeans(
             checkDefaultName(job, name, hasClass, registry);
         }
         JsonCodec json =
-                Values.strict(runtime.client(LazyWorkflows.class).context().json());
+                Values.ofTasks(runtime.client(LazyWorkflows.class).context().json());
         TaskArguments arguments;
         JobPolicy policy;
         try {

@@ -12,14 +12,10 @@ import java.time.ZoneId;
 import java.time.ZoneOffset;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 import org.springframework.util.StringValueResolver;
 
 /** Reads the schedule in a {@link Job @Job}. */
 final class DeclaredSchedule {
-
-    private static final Logger LOG = LoggerFactory.getLogger(DeclaredSchedule.class);
 
     /** As with {@code @Scheduled}. */
     private static final String DISABLED = "-";
@@ -62,28 +58,12 @@ final class DeclaredSchedule {
         return schedule;
     }
 
-    /**
-     * Applies {@code inlay.jobs.spring-cron}. A schedule with the same due times keeps its text, and so its job and older schedulers.
-     *
-     * @param springCron null if the application has not chosen
-     */
-    static String withMeaning(String name, String schedule, @Nullable Boolean springCron) {
-        CronDifference difference = Boolean.FALSE.equals(springCron) || schedule.startsWith("@every")
-                ? CronDifference.NONE
-                : CronDifference.of(schedule, ZoneId.systemDefault());
-        if (difference == CronDifference.NONE) {
-            return schedule;
-        } else if (springCron != null) {
-            return checked(ScheduleSyntax.SPRING + schedule);
-        }
-        LOG.warn(
-                "The job '{}' has other due times than '{}' has in Spring's @Scheduled, {} (cure: inlay.jobs.spring-cron=true for Spring's meaning, or false to keep this one)",
-                name,
-                schedule,
-                difference == CronDifference.DAYS
-                        ? "where a day must match both day fields, and steps in the week begin on Monday"
-                        : "on the days when the clocks are changed");
-        return schedule;
+    /** Gives a cron expression Spring's meaning. A schedule with the same due times in Dapr keeps its text, and so its job and Dapr's scheduler. */
+    static String withSpringMeaning(String schedule) {
+        return schedule.startsWith("@every")
+                        || CronDifference.of(schedule, ZoneId.systemDefault()) == CronDifference.NONE
+                ? schedule
+                : checked(ScheduleSyntax.SPRING + schedule);
     }
 
     static String resolve(String text, StringValueResolver texts) {

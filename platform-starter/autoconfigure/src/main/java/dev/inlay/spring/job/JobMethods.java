@@ -85,7 +85,7 @@ public final class JobMethods implements MethodKind<Job>, BeanFactoryAware {
                         : null;
                 if (runtime != null) {
                     configure(runtime);
-                    TargetChoice none = new TargetChoice(new InjectedBean(factory()), false);
+                    TargetChoice none = new TargetChoice(new InjectedBean(factory()));
                     runtime.client(JobRegistry.class)
                             .tasks()
                             .setRecorder(new ProxyRecorder(List.of(), none, absentBeans(runtime)));
@@ -123,17 +123,10 @@ public final class JobMethods implements MethodKind<Job>, BeanFactoryAware {
         JobRegistry registry = runtime.client(JobRegistry.class);
         JobProperties settings = factory.getBean(InlayProperties.class).jobs();
         JobProperties.History history = settings.history();
-        String retention = settings.failedRetention();
-        if (retention != null) {
-            registry.retention().setStandard(RetentionRules.Rule.parse("inlay.jobs.failed-retention", retention));
-        }
-        registry.setKeepsArguments(history.arguments());
+        registry.retention()
+                .setStandard(RetentionRules.Rule.parse("inlay.jobs.failed-retention", settings.failedRetention()));
         registry.setHistory(
                 new HistoryLimits(history.maxAge(), history.maxSize().toBytes()));
-        registry.tasks()
-                .ownKeys()
-                .setFollowed(Boolean.TRUE.equals(
-                        factory.getBean(InlayProperties.class).jobs().followOwnKey()));
         factory.getBeanProvider(StoredContext.class).ifAvailable(registry::setContext);
     }
 

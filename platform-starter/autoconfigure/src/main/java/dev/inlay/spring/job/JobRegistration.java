@@ -33,7 +33,6 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Supplier;
-import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.springframework.beans.BeansException;
@@ -57,9 +56,7 @@ final class JobRegistration {
     private final JobClient client;
     private final JobInspection inspection;
     private final TimeSource time;
-    private final @Nullable Boolean springCron;
     private final MethodSelection selection;
-    private final boolean isStrict;
     private final JsonCodec json;
     private final Supplier<JsonCodec> checkedJson;
     private final JobContracts contracts;
@@ -78,12 +75,9 @@ final class JobRegistration {
         this.client = runtime.client(JobClient.class);
         this.inspection = runtime.client(JobInspection.class);
         this.time = context.time();
-        this.springCron = settings.springCron();
         this.selection = new MethodSelection(settings.include(), settings.exclude());
-        this.isStrict = Boolean.TRUE.equals(
-                beans.getBean(InlayProperties.class).contract().strict());
         this.json = codec;
-        this.checkedJson = SingletonSupplier.of(() -> Values.strict(codec));
+        this.checkedJson = SingletonSupplier.of(() -> Values.ofTasks(codec));
         this.contracts = new JobContracts(runtime.client(Contracts.class), codec, checkedJson);
     }
 
@@ -93,7 +87,7 @@ final class JobRegistration {
      */
     Map<String, JobOptions> register(List<AnnotatedJob> methods, StringValueResolver texts, AbsentBeans absent) {
         InjectedBean injected = new InjectedBean((ConfigurableListableBeanFactory) beans);
-        MethodNames names = new MethodNames(methods, texts, injected, isStrict);
+        MethodNames names = new MethodNames(methods, texts, injected);
         Set<String> configurable = new TreeSet<>();
         for (AnnotatedJob method : methods) {
             try {
@@ -106,12 +100,15 @@ final class JobRegistration {
                 registry.add(definition, contracts.declare(method, definition));
                 Optional.ofNullable(DeclaredPolicy.retentionOf(method.annotation(), expressions))
                         .ifPresent(rule -> registry.retention().set(definition.name(), rule));
+                if (method.annotation() instanceof Durable durable && durable.keepArguments()) {
+                    registry.keepArgumentsOf(definition.name());
+                }
             } catch (IllegalArgumentException | BeansException e) {
                 throw method.invalid("cannot be scheduled: " + ErrorMessages.of(e));
             }
         }
         FailureMethods.register(targets, registry);
-        ProxyRecorder recorder = new ProxyRecorder(targets, new TargetChoice(injected, isStrict), absent);
+        ProxyRecorder recorder = new ProxyRecorder(targets, new TargetChoice(injected), absent);
         targets.stream()
                 .filter(target -> target.definition().jobs().isEmpty())
                 .forEach(target -> recorder.prepare(target.job().beanClass()));
@@ -183,7 +180,7 @@ final class JobRegistration {
             MethodNames.check(name);
             String schedule = DeclaredSchedule.of(job, expressions);
             if (schedule != null) {
-                declare(name, JobOptions.cron(DeclaredSchedule.withMeaning(name, schedule, springCron)), policy);
+                declare(name, JobOptions.cron(DeclaredSchedule.withSpringMeaning(schedule)), policy);
             }
         }
         String stored = MethodNames.storable(name);

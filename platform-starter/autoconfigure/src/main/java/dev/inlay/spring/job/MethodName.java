@@ -8,14 +8,13 @@ import java.util.stream.Stream;
  *
  * @param current that under which this instance stores its work
  * @param given the former names in its annotation
- * @param released that which it has without {@code inlay.contract.strict}; empty if another method has it too
- * @param stable that which it has with that property; the same
+ * @param released see {@link MethodNames}; empty if another method has it too
  */
-record MethodName(String current, List<String> given, String released, String stable) {
+record MethodName(String current, List<String> given, String released) {
 
     /** The other names under which its work may be stored. */
     List<String> former() {
-        return Stream.concat(given.stream(), Stream.of(released, stable))
+        return Stream.concat(given.stream(), Stream.of(released))
                 .filter(name -> !name.isEmpty() && !name.equals(current))
                 .distinct()
                 .toList();

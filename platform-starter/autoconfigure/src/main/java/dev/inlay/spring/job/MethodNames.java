@@ -20,7 +20,7 @@ import org.springframework.util.StringValueResolver;
 /**
  * The names of job methods. They are stored, so they do not depend on the order of the beans. The <em>released</em> name of a method still
  * changes when another bean inherits that method, or when Kotlin mangles it in another way. The <em>stable</em> name does not. An instance
- * stores its work under one of the two, and handles both.
+ * stores its work under the stable name, and handles both, because stored work may have either.
  */
 final class MethodNames {
 
@@ -29,18 +29,16 @@ final class MethodNames {
     private final Map<Method, List<AnnotatedJob>> byMethod;
     private final StringValueResolver texts;
     private final InjectedBean injected;
-    private final boolean isStrict;
 
     /** How many methods have each released or stable name. */
     private final Map<String, Integer> uses = new HashMap<>();
 
     /** @param all the job methods of the application, in which several beans may have the same method */
-    MethodNames(List<AnnotatedJob> all, StringValueResolver texts, InjectedBean injected, boolean isStrict) {
+    MethodNames(List<AnnotatedJob> all, StringValueResolver texts, InjectedBean injected) {
         this.byMethod =
                 all.stream().collect(Collectors.groupingBy(job -> job.method().method()));
         this.texts = texts;
         this.injected = injected;
-        this.isStrict = isStrict;
         for (AnnotatedJob job : all) {
             try {
                 Stream.of(released(job), stable(job)).distinct().forEach(name -> uses.merge(name, 1, Integer::sum));
@@ -57,7 +55,7 @@ final class MethodNames {
                 .map(this::resolve)
                 .flatMap(former -> formerNamesOf(job, former))
                 .toList();
-        return new MethodName(isStrict ? stable : released, given, ifUnique(released), ifUnique(stable));
+        return new MethodName(stable, given, ifUnique(released));
     }
 
     private String ifUnique(String name) {

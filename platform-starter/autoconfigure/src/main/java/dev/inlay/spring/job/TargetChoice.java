@@ -3,14 +3,10 @@ package dev.inlay.spring.job;
 import dev.inlay.internal.kotlin.KotlinMethods;
 import java.lang.reflect.Method;
 import java.util.List;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 import org.springframework.aop.support.AopUtils;
 
 /** Chooses the bean on which a task runs: one of exactly the class that it names, or else the one that Spring would inject for that type. */
-record TargetChoice(InjectedBean injected, boolean isStrict) {
-
-    private static final Logger LOG = LoggerFactory.getLogger(TargetChoice.class);
+record TargetChoice(InjectedBean injected) {
 
     /**
      * @param candidates the durable methods of the beans of this type
@@ -39,26 +35,13 @@ record TargetChoice(InjectedBean injected, boolean isStrict) {
             }
         }
         if (bean != null) {
-            return passingOver(bean, name, matches);
+            throw new IllegalArgumentException("the task cannot be enqueued: Spring injects the bean '" + bean
+                    + "', whose method " + name + " lacks @Durable"
+                    + " (cure: annotate that method or the method of the interface, or name the class of the bean that is meant)");
         } else if (matches.size() > 1) {
             throw new IllegalArgumentException("the beans " + beansOf(matches) + " all have the method " + name
                     + " (cure: make one of them @Primary, or name a class or an interface that only one of them has)");
         }
-        return matches.get(0);
-    }
-
-    private AnnotatedJob passingOver(String bean, String name, List<AnnotatedJob> matches) {
-        String problem = "Spring injects the bean '" + bean + "', whose method " + name + " lacks @Durable";
-        String cure =
-                " (cure: annotate that method or the method of the interface, or name the class of the bean that is meant)";
-        if (isStrict || matches.size() > 1) {
-            throw new IllegalArgumentException("the task cannot be enqueued: " + problem + cure);
-        }
-        LOG.warn(
-                "{}, so its tasks run on the bean '{}'{}",
-                problem,
-                beansOf(matches).get(0),
-                cure);
         return matches.get(0);
     }
 

@@ -99,7 +99,7 @@ public final class BeanMethod {
             BackgroundMethods methods = BackgroundMethods.of(beans);
             Object existing = beans.containsSingleton(beanName) ? beans.getSingleton(beanName) : null;
             Class<?> exposed = Objects.requireNonNullElse(beans.getType(beanName, false), beanClass);
-            methods.check(exposed, method, kind(), problem -> new InvalidMethodException(this, annotation, problem));
+            methods.check(exposed, method, problem -> new InvalidMethodException(this, annotation, problem));
             invoker = new BeanInvoker(methods.create(beanClass, method, existing, kind()), called, this::bean, threads);
         }
         return type.cast(invoker);

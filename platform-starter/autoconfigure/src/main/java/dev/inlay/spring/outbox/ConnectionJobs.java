@@ -16,7 +16,7 @@ import reactor.core.publisher.Mono;
  * Stores tasks and changes of jobs in the transaction of a given connection. The caller has asked for that, so {@code inlay.outbox.jobs} does
  * not matter.
  */
-record ConnectionJobs(CallerConnection given, JobChanges changes, TaskOutbox outbox, boolean isOrdered)
+record ConnectionJobs(CallerConnection given, JobChanges changes, TaskOutbox outbox)
         implements JobOutbox, TaskSink, TaskSink.Source {
 
     JobClient client() {
@@ -25,7 +25,7 @@ record ConnectionJobs(CallerConnection given, JobChanges changes, TaskOutbox out
 
     @Override
     public JobClient clientWith(Connection connection) {
-        return new ConnectionJobs(new CallerConnection(connection), changes, outbox, isOrdered).client();
+        return new ConnectionJobs(new CallerConnection(connection), changes, outbox).client();
     }
 
     @Override
@@ -49,7 +49,7 @@ record ConnectionJobs(CallerConnection given, JobChanges changes, TaskOutbox out
     @Override
     public Mono<Boolean> offer(String topic, Supplier<PublishRequest> change) {
         return given.use(Mono.defer(() -> {
-                    PublishRequest stored = isOrdered ? JobChangeGroups.orderedByJob(change.get()) : change.get();
+                    PublishRequest stored = JobChangeGroups.orderedByJob(change.get());
                     return outbox.relayOf(given).flatMap(relay -> relay.store(stored));
                 }))
                 .thenReturn(true);

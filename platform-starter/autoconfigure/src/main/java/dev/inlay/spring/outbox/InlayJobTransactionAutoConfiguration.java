@@ -6,7 +6,6 @@ import dev.inlay.job.JobClient;
 import dev.inlay.job.internal.JobChanges;
 import dev.inlay.job.internal.TaskSink;
 import dev.inlay.spring.InlayProperties;
-import dev.inlay.spring.internal.VersionedDefaults;
 import dev.inlay.spring.internal.sql.ApplicationDatabases;
 import dev.inlay.spring.lifecycle.OutboxLifecycle;
 import dev.inlay.time.TimeSource;
@@ -18,7 +17,6 @@ import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingBean;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Lazy;
-import org.springframework.core.env.Environment;
 import org.springframework.transaction.PlatformTransactionManager;
 
 /**
@@ -38,14 +36,13 @@ class InlayJobTransactionAutoConfiguration {
     JobClient inlayJobClient(
             InlayRuntime runtime,
             InlayProperties properties,
-            Environment environment,
             ObjectProvider<Outbox> outbox,
             ObjectProvider<StoredJobWatcher> watcher,
             ObjectProvider<ApplicationDatabases> databases,
             TaskSink.Source tasks) {
         JobClient named = databases.getIfAvailable() == null
                 ? runtime.client(JobClient.class)
-                : ofNamedJobs(runtime, properties, environment, outbox, watcher);
+                : ofNamedJobs(runtime, properties, outbox, watcher);
         return runtime.client(JobChanges.class).withTasks(named, tasks);
     }
 
@@ -65,8 +62,7 @@ class InlayJobTransactionAutoConfiguration {
                 new TaskOutbox(outbox::getIfAvailable, settings(app, properties), changes, TimeSource.system()),
                 (properties.cluster().store() == InlayProperties.Cluster.Store.POSTGRESQL
                                 || properties.cluster().store() == InlayProperties.Cluster.Store.MYSQL)
-                        && properties.cluster().member(),
-                Boolean.TRUE.equals(properties.outbox().orderedJobs())));
+                        && properties.cluster().member()));
     }
 
     private static OutboxSettings settings(AppIdentity app, InlayProperties properties) {
@@ -81,28 +77,19 @@ class InlayJobTransactionAutoConfiguration {
     private static JobClient ofNamedJobs(
             InlayRuntime runtime,
             InlayProperties properties,
-            Environment environment,
             ObjectProvider<Outbox> outbox,
             ObjectProvider<StoredJobWatcher> watcher) {
-        boolean isExplicit = VersionedDefaults.isExplicit(environment, "inlay.outbox.jobs");
-        Outbox used = properties.outbox().jobs() ? outbox.getIfAvailable() : null;
+        Boolean chosen = properties.outbox().jobs();
+        Outbox used = Boolean.FALSE.equals(chosen) ? null : outbox.getIfAvailable();
         if (used != null) {
-            Boolean isOrdered = properties.outbox().orderedJobs();
-            return isExplicit
-                    ? used.jobClient(runtime, isOrdered)
-                    : used.jobClientWithOptionalTable(runtime, isOrdered);
+            return chosen == null ? used.jobClientWithOptionalTable(runtime) : used.jobClient(runtime);
         }
         // Creating the bean starts it.
         watcher.getIfAvailable();
-        if (isExplicit) {
-            return runtime.client(JobClient.class);
-        }
-        EarlyJobWarning warning = properties.outbox().enabled()
-                ? new EarlyJobWarning(
-                        "inlay.outbox.jobs is false by default", "set inlay.defaults=2 or inlay.outbox.jobs=true")
-                : new EarlyJobWarning(
-                        "the outbox is disabled", "set inlay.outbox.enabled=true and inlay.outbox.jobs=true");
-        return warning.immediateClient(runtime.client(JobChanges.class));
+        return chosen == null
+                ? new EarlyJobWarning("the outbox is disabled", "set inlay.outbox.enabled=true")
+                        .immediateClient(runtime.client(JobChanges.class))
+                : runtime.client(JobClient.class);
     }
 
     @Bean

@@ -47,7 +47,6 @@ final class JobChangeOrder {
     /** The statements that are still queued or running, although their callers have gone on. */
     private final AtomicInteger overdue = new AtomicInteger();
 
-    private final AtomicBoolean hasWarned = new AtomicBoolean();
     private volatile boolean isStopping;
 
     /** One at a time, so that a lookup sees the earlier inserts. */
@@ -74,14 +73,6 @@ final class JobChangeOrder {
     boolean isRecent(String topic) {
         return recentTopics.has(topic.equals(JobOutbox.ANY_JOB) ? SOME_JOB : topic)
                 || recentTopics.has(JobOutbox.ANY_JOB);
-    }
-
-    void warnIfRecent(String topic) {
-        if (isRecent(topic) && !hasWarned.getAndSet(true)) {
-            LOG.warn(
-                    "A job was changed outside a transaction right after a change in a transaction, and the later change can overtake the earlier one"
-                            + " (cure: set inlay.defaults=2 or inlay.outbox.ordered-jobs=true; to keep this behaviour, set inlay.outbox.ordered-jobs=false)");
-        }
     }
 
     /**

@@ -109,28 +109,22 @@ public final class Outbox implements DatabaseService {
 
     /** The client for the application's jobs, which takes part in transactions. */
     public JobClient jobClient(InlayRuntime runtime) {
-        return jobClient(runtime, null);
-    }
-
-    /** @param isOrdered the property {@code inlay.outbox.ordered-jobs}; null if it is not set */
-    public JobClient jobClient(InlayRuntime runtime, @Nullable Boolean isOrdered) {
-        return jobClient(runtime, isOrdered, relay -> Mono.just(true));
+        return jobClient(runtime, relay -> Mono.just(true));
     }
 
     /** For an application that has not asked for the outbox itself, and whose migrations may therefore lack the table. */
-    JobClient jobClientWithOptionalTable(InlayRuntime runtime, @Nullable Boolean isOrdered) {
+    JobClient jobClientWithOptionalTable(InlayRuntime runtime) {
         EarlyJobWarning warning = new EarlyJobWarning(
                 "the database has no table for the outbox",
                 "add the tables of the outbox to a migration, or set inlay.outbox.create-tables=true");
-        return jobClient(runtime, isOrdered, relay -> relay.mayHaveTable().doOnNext(hasTable -> {
+        return jobClient(runtime, relay -> relay.mayHaveTable().doOnNext(hasTable -> {
             if (!hasTable) {
                 warning.log();
             }
         }));
     }
 
-    private JobClient jobClient(
-            InlayRuntime runtime, @Nullable Boolean isOrdered, Function<OutboxRelay, Mono<Boolean>> isUsable) {
+    private JobClient jobClient(InlayRuntime runtime, Function<OutboxRelay, Mono<Boolean>> isUsable) {
         return runtime.client(JobChanges.class).client(new JobOutbox() {
             @Override
             public Mono<Boolean> offer(String topic, Supplier<PublishRequest> change) {
@@ -139,14 +133,14 @@ public final class Outbox implements DatabaseService {
 
             @Override
             public Mono<Boolean> offer(String topic, Supplier<PublishRequest> change, Mono<?> read) {
-                Supplier<PublishRequest> stored =
-                        Boolean.TRUE.equals(isOrdered) ? () -> JobChangeGroups.orderedByJob(change.get()) : change;
                 return ofTransaction()
                         .flatMap(relay -> isUsable.apply(relay)
-                                .flatMap(usable ->
-                                        usable ? relay.store(stored.get()).thenReturn(true) : Mono.just(false)))
+                                .flatMap(usable -> usable
+                                        ? relay.store(JobChangeGroups.orderedByJob(change.get()))
+                                                .thenReturn(true)
+                                        : Mono.just(false)))
                         .switchIfEmpty(Mono.defer(() -> offerWithoutTransaction(
-                                topic, Mono.fromSupplier(change).flatMap(read::thenReturn), isOrdered)));
+                                topic, Mono.fromSupplier(change).flatMap(read::thenReturn))));
             }
 
             @Override
@@ -160,15 +154,8 @@ public final class Outbox implements DatabaseService {
         });
     }
 
-    private Mono<Boolean> offerWithoutTransaction(
-            String topic, Mono<PublishRequest> change, @Nullable Boolean isOrdered) {
+    private Mono<Boolean> offerWithoutTransaction(String topic, Mono<PublishRequest> change) {
         warnIfInOtherTransaction("A job was changed", "change it");
-        if (isOrdered == null) {
-            relays.forEach(relay -> relay.warnIfJobChangeMayOvertake(topic));
-        }
-        if (isOrdered == null || !isOrdered) {
-            return Mono.just(false);
-        }
         // With open-in-view, the bound EntityManager keeps its connection after the transaction.
         boolean holdsConnection = TransactionSynchronizationManager.isActualTransactionActive()
                 || !TransactionSynchronizationManager.getResourceMap().isEmpty();

@@ -202,10 +202,6 @@ final class OutboxRelay {
                         : Mono.just(false));
     }
 
-    void warnIfJobChangeMayOvertake(String topic) {
-        jobs.warnIfRecent(topic);
-    }
-
     /** A signal must not overtake the start of its workflow. */
     private Mono<Void> sendFromMemory(PublishRequest event) {
         String workflow = workflowOf(event);

@@ -21,20 +21,17 @@ final class TaskTransactions implements TaskSink.Source, DatabaseService {
     private final JobChanges changes;
     private final TaskOutbox outbox;
     private final boolean hasJobsInTable;
-    private final boolean ordersJobs;
 
     TaskTransactions(
             Supplier<List<SqlDatabase>> databases,
             JobChanges changes,
             TaskOutbox outbox,
-            boolean hasJobsInTable,
-            boolean ordersJobs) {
+            boolean hasJobsInTable) {
         this.databases = new LateLookup<>(
                 () -> databases.get().stream().map(TaskTransactions::forTasks).toList());
         this.changes = changes;
         this.outbox = outbox;
         this.hasJobsInTable = hasJobsInTable;
-        this.ordersJobs = ordersJobs;
     }
 
     private static TaskDatabase forTasks(SqlDatabase database) {
@@ -62,7 +59,7 @@ final class TaskTransactions implements TaskSink.Source, DatabaseService {
         if (databases.get().stream().noneMatch(each -> each.database() instanceof JdbcDatabase)) {
             throw CallerErrors.cannotJoinConnection();
         }
-        return new ConnectionJobs(new CallerConnection(connection), changes, outbox, ordersJobs).client();
+        return new ConnectionJobs(new CallerConnection(connection), changes, outbox).client();
     }
 
     private final class Sink implements TaskSink {

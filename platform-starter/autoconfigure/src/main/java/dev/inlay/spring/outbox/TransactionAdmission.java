@@ -109,13 +109,7 @@ final class TransactionAdmission implements ConnectionShares {
             sources.add(pool);
             largestShare = Math.max(largestShare, limit == null ? allButOne : limit);
         }
-        return new ConnectionShare(
-                limit == null ? allButOne : limit,
-                limit != null
-                                || ConnectionPools.isLazy(pool)
-                                || ConnectionPools.behind(pool).size() > 1
-                        ? 0
-                        : size);
+        return new ConnectionShare(limit == null ? allButOne : limit);
     }
 
     @Override

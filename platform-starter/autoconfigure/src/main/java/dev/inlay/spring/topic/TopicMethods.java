@@ -10,7 +10,6 @@ import dev.inlay.pubsub.Subscription;
 import dev.inlay.pubsub.Topic;
 import dev.inlay.pubsub.TopicRegistry;
 import dev.inlay.pubsub.internal.ListenerRegistry;
-import dev.inlay.spring.InlayProperties;
 import dev.inlay.spring.method.BeanMethod;
 import dev.inlay.spring.method.InvalidMethodException;
 import dev.inlay.spring.method.MethodKind;
@@ -43,7 +42,6 @@ public final class TopicMethods implements MethodKind<Topic> {
 
     private final ListenerSettings listeners;
     private final EventValidation validation;
-    private final ObjectProvider<InlayProperties> properties;
 
     /** By broker and topic. */
     private final Map<List<String>, List<Subscriber>> subscribers = new LinkedHashMap<>();
@@ -58,7 +56,7 @@ public final class TopicMethods implements MethodKind<Topic> {
      * @param basePath that of all endpoints, with placeholders
      * @param application calls methods that are endpoints
      * @param environment has the properties of listeners
-     * @param beans has Inlay's properties, and the validator if there is one
+     * @param beans has the validator if there is one
      */
     public TopicMethods(
             StringValueResolver texts,
@@ -68,7 +66,6 @@ public final class TopicMethods implements MethodKind<Topic> {
             BeanFactory beans) {
         this.listeners = new ListenerSettings(environment);
         this.validation = new EventValidation(beans);
-        this.properties = beans.getBeanProvider(InlayProperties.class);
         this.texts = texts;
         this.basePath = basePath;
         this.application = application;
@@ -184,9 +181,6 @@ public final class TopicMethods implements MethodKind<Topic> {
     @Override
     public void register(InlayRuntime runtime) {
         TopicRegistry registry = runtime.client(TopicRegistry.class);
-        if (properties.stream().anyMatch(all -> Boolean.TRUE.equals(all.pubsub().keepAllUndeliverable()))) {
-            runtime.client(ListenerRegistry.class).keepAllUndeliverable();
-        }
         subscribers.values().forEach(methods -> {
             methods.sort(Subscriber.ORDER);
             Map<String, EventHandler> handlers = new HashMap<>();

@@ -10,7 +10,6 @@ import dev.inlay.codec.internal.Jackson2Variants;
 import dev.inlay.codec.internal.Jackson2Writer;
 import dev.inlay.codec.internal.JsonWriter;
 import dev.inlay.codec.internal.TypeOutline;
-import dev.inlay.spring.InlayProperties;
 import dev.inlay.spring.InlayProperties.Mapper;
 import dev.inlay.spring.JacksonCodec;
 import dev.inlay.spring.internal.json.ApplicationCodec;
@@ -43,9 +42,7 @@ public class InlayJacksonAutoConfiguration {
     @Bean
     @ConditionalOnMissingBean
     JsonCodec inlayJsonCodec(ConfigurableListableBeanFactory beans, Environment environment) {
-        return ApplicationCodec.of(
-                choose(beans, environment),
-                beans.getBeanProvider(InlayProperties.class).getIfAvailable());
+        return new ApplicationCodec(choose(beans, environment));
     }
 
     private static JsonCodec choose(ConfigurableListableBeanFactory beans, Environment environment) {

@@ -5,14 +5,12 @@ import dev.inlay.codec.JsonCodec;
 import dev.inlay.codec.internal.CodecVariants;
 import dev.inlay.codec.internal.JsonWriter;
 import dev.inlay.codec.internal.TypeOutline;
-import dev.inlay.spring.InlayProperties;
 import dev.inlay.spring.InlayProperties.Mapper;
 import dev.inlay.spring.JacksonCodec;
 import dev.inlay.spring.internal.json.ApplicationCodec;
 import dev.inlay.spring.internal.json.TwoFormatCodec;
 import java.lang.reflect.Type;
 import org.jspecify.annotations.Nullable;
-import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingBean;
@@ -38,12 +36,11 @@ public class InlayJacksonAutoConfiguration {
     @Bean
     @ConditionalOnMissingBean
     @ConditionalOnSingleCandidate(JsonMapper.class)
-    JsonCodec inlayJsonCodec(JsonMapper mapper, Environment environment, ObjectProvider<InlayProperties> properties) {
+    JsonCodec inlayJsonCodec(JsonMapper mapper, Environment environment) {
         JsonCodec application = new JsonMapperCodec(mapper);
         Mapper chosen = TwoFormatCodec.chosenWriter(environment);
-        return ApplicationCodec.of(
-                chosen == null ? application : TwoFormatCodec.of(chosen, JsonCodec.standard(), application),
-                properties.getIfAvailable());
+        return new ApplicationCodec(
+                chosen == null ? application : TwoFormatCodec.of(chosen, JsonCodec.standard(), application));
     }
 
     private static final class JsonMapperCodec extends JacksonCodec implements CodecVariants {

@@ -1,7 +1,6 @@
 package dev.inlay.job.internal.cluster;
 
 import dev.inlay.component.AppIdentity;
-import dev.inlay.internal.schedule.Retention;
 import dev.inlay.job.internal.embedded.EmbeddedTriggers;
 import dev.inlay.job.internal.replica.Membership;
 import dev.inlay.job.internal.store.JobStore;
@@ -66,7 +65,7 @@ final class ClusterReplica extends EmbeddedTriggers {
                 .onBackpressureDrop()
                 .concatMap(
                         tick -> store.failedTriggers()
-                                .trim(failed, Retention.PER_METHOD, time.now())
+                                .trim(failed, time.now())
                                 .then(store.documents().expire(time.now()).onErrorComplete()),
                         0)
                 .subscribe());

@@ -2,7 +2,6 @@ package dev.inlay.job.internal.run;
 
 import dev.inlay.error.ErrorMessages;
 import dev.inlay.internal.concurrent.RateLimit;
-import dev.inlay.internal.schedule.Retention;
 import dev.inlay.job.internal.control.ControlCall;
 import dev.inlay.job.internal.store.RetentionRules;
 import dev.inlay.scheduler.JobSchedulerException;
@@ -28,8 +27,7 @@ public final class DeclaredRetention {
     private final RateLimit repeats;
     private final Disposable.Swap sending = Disposables.swap();
     private final AtomicBoolean hasWarned = new AtomicBoolean();
-    private final AtomicBoolean hasWarnedOfDefault = new AtomicBoolean();
-    private volatile RetentionRules.Rule standard = RetentionRules.Rule.DEFAULT;
+    private volatile RetentionRules.Rule standard = RetentionRules.Rule.FOREVER;
 
     DeclaredRetention(JobRegistry registry, TimeSource time) {
         this.registry = registry;
@@ -64,13 +62,6 @@ public final class DeclaredRetention {
     public void triggerFailed() {
         if (repeats.tryAcquire()) {
             send();
-            if (rules().methods().containsValue(RetentionRules.Rule.DEFAULT) && !hasWarnedOfDefault.getAndSet(true)) {
-                LOG.warn(
-                        "Failed tasks and jobs are deleted after {} days, or when their method has more than {} of them (cure:"
-                                + " inlay.defaults=3 keeps them until they are retried or discarded; or set inlay.jobs.failed-retention)",
-                        Retention.MAX_AGE.toDays(),
-                        Retention.PER_METHOD.count());
-            }
         }
     }
 

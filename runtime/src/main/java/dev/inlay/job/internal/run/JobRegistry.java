@@ -59,12 +59,12 @@ public final class JobRegistry {
     private final DeclaredRetention retention;
     private final TaskEnqueuing tasks;
     private final Map<String, FailureMethod> failureMethods = new ConcurrentHashMap<>();
+    private final Set<String> keepingArguments = ConcurrentHashMap.newKeySet();
 
     private volatile @Nullable StoredContext context;
     private volatile @Nullable HistoryLimits history;
     private volatile @Nullable RunReporter reporter;
 
-    private volatile boolean keepsArguments;
     private volatile boolean isStopped;
     private volatile boolean isShuttingDown;
     private volatile boolean competes;
@@ -164,13 +164,13 @@ public final class JobRegistry {
         this.history = history;
     }
 
-    /** Whether the history has the arguments of the tasks that have succeeded. */
-    public void setKeepsArguments(boolean keepsArguments) {
-        this.keepsArguments = keepsArguments;
+    /** Lets the history keep the arguments of the method's tasks that have succeeded. */
+    public void keepArgumentsOf(String method) {
+        keepingArguments.add(method);
     }
 
-    boolean keepsArguments() {
-        return keepsArguments;
+    boolean keepsArguments(String task) {
+        return !keepingArguments.isEmpty() && keepingArguments.contains(methodNameOf(task));
     }
 
     public DeclaredRetention retention() {

@@ -2,28 +2,16 @@ package dev.inlay.job.internal.run;
 
 import dev.inlay.job.OnDuplicate;
 import dev.inlay.job.internal.trigger.TaskNames;
-import java.util.Set;
-import java.util.concurrent.ConcurrentHashMap;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 import reactor.core.publisher.Mono;
 import reactor.util.context.ContextView;
 
-/** Recognizes a running task that enqueues a task with its own key, which would be dropped as a duplicate. Thread-safe. */
+/** Recognizes a running task that enqueues a task with its own key, which must not be dropped as a duplicate. */
 public final class OwnKeys {
-
-    private static final Logger LOG = LoggerFactory.getLogger(OwnKeys.class);
-
-    private final Set<String> warned = ConcurrentHashMap.newKeySet();
-    private volatile boolean areFollowed;
 
     /** In the Reactor context of a method, which may have left its thread. */
     private record Running(String name) {}
 
-    /** @param areFollowed whether such a task runs after the current run */
-    public void setFollowed(boolean areFollowed) {
-        this.areFollowed = areFollowed;
-    }
+    private OwnKeys() {}
 
     static Mono<Void> during(ActiveRun run, Mono<Void> call) {
         return TaskNames.hasKey(run.name())
@@ -32,19 +20,10 @@ public final class OwnKeys {
     }
 
     /** For a task with a key whose caller has made no choice. Only on the thread of that caller. */
-    public OnDuplicate choiceFor(String method, String task, ContextView caller) {
+    public static OnDuplicate choiceFor(String task, ContextView caller) {
         Running running = caller.getOrDefault(Running.class, null);
-        if (!task.equals(running == null ? ActiveRun.currentName() : running.name())) {
-            return OnDuplicate.DROP;
-        }
-        if (areFollowed) {
-            return OnDuplicate.RUN_AGAIN;
-        }
-        if (warned.add(method)) {
-            LOG.warn(
-                    "A task of the method '{}' enqueues a task with its own key. That task is dropped as a duplicate, unless its transaction also completes the running task (cure: add onDuplicate(OnDuplicate.RUN_AGAIN) to its options, or set inlay.defaults=3; if it is meant to be dropped, add onDuplicate(OnDuplicate.DROP))",
-                    method);
-        }
-        return OnDuplicate.DROP;
+        return task.equals(running == null ? ActiveRun.currentName() : running.name())
+                ? OnDuplicate.RUN_AGAIN
+                : OnDuplicate.DROP;
     }
 }

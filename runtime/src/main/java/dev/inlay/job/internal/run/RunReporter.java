@@ -105,7 +105,7 @@ final class RunReporter {
         JobRun result = last == null || last.state() == JobRun.State.RUNNING ? null : last;
         JobData data = run.job().data();
         TaskText text = result != null && result.state() == JobRun.State.SUCCEEDED
-                ? TaskText.forHistory(run.name(), data, registry.keepsArguments())
+                ? TaskText.forHistory(run.name(), data, registry.keepsArguments(run.name()))
                 : null;
         if (result != null && result.state() == JobRun.State.FAILED) {
             // The instance that has enqueued the task may have crashed before it could do so.
@@ -130,7 +130,7 @@ final class RunReporter {
 
     private TaskText textOf(ActiveRun run) {
         return Objects.requireNonNullElse(
-                TaskText.forHistory(run.name(), run.job().data(), registry.keepsArguments()), TaskText.NONE);
+                TaskText.forHistory(run.name(), run.job().data(), registry.keepsArguments(run.name())), TaskText.NONE);
     }
 
     /** See {@link JobRegistry#watchEnds}. */

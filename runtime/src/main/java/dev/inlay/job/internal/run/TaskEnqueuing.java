@@ -18,7 +18,6 @@ public final class TaskEnqueuing {
     private final JobRegistry registry;
     private final TimeSource time;
     private final Map<String, String> stampsWithoutBean = new ConcurrentHashMap<>();
-    private final OwnKeys ownKeys = new OwnKeys();
     private final SchedulerSupport support;
     private volatile @Nullable TaskRecorder recorder;
     private volatile @Nullable TaskListener listener;
@@ -41,10 +40,6 @@ public final class TaskEnqueuing {
     /** Null outside of tests. */
     public @Nullable TaskListener listener() {
         return listener;
-    }
-
-    public OwnKeys ownKeys() {
-        return ownKeys;
     }
 
     public SchedulerSupport support() {

@@ -1,6 +1,5 @@
 package dev.inlay.job.internal.store;
 
-import dev.inlay.internal.schedule.Retention;
 import dev.inlay.job.internal.trigger.JobKeys;
 import dev.inlay.scheduler.FailedTriggers;
 import java.time.Instant;
@@ -34,11 +33,9 @@ public interface FailedTriggerStore {
     Mono<Void> retain(String prefix, RetentionRules rules);
 
     /**
-     * Deletes what is too old or too much, oldest first, and warns of methods with many failed triggers. The newest of a method stays whatever its
-     * size. Never fails.
+     * Deletes what is too old, and warns of methods with many failed triggers. Never fails.
      *
      * @param prefix may be that of several applications
-     * @param limits for each method whose rule has a size limit
      */
-    Mono<Void> trim(String prefix, Retention limits, Instant now);
+    Mono<Void> trim(String prefix, Instant now);
 }

@@ -168,10 +168,8 @@ public final class QueuedFailedTriggers implements FailedTriggerStore {
     }
 
     @Override
-    public Mono<Void> trim(String prefix, Retention limits, Instant now) {
-        return logFailure(afterExpiry(prefix, now)
-                .concatMap(each -> (each.rule().hasSizeLimit() ? limit(each.queue(), limits) : Mono.<Void>empty())
-                        .then(reportGrowth(each.queue(), now))));
+    public Mono<Void> trim(String prefix, Instant now) {
+        return logFailure(afterExpiry(prefix, now).concatMap(each -> reportGrowth(each.queue(), now)));
     }
 
     /** For a store in a file: while all failed triggers together exceed the limits, each method keeps only an equal share. Never fails. */

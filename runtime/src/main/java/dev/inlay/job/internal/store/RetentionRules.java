@@ -1,7 +1,6 @@
 package dev.inlay.job.internal.store;
 
 import dev.inlay.internal.call.AnnotationReader;
-import dev.inlay.internal.schedule.Retention;
 import dev.inlay.job.internal.trigger.JobKeys;
 import java.time.Duration;
 import java.util.Map;
@@ -17,18 +16,22 @@ import reactor.core.publisher.Mono;
  */
 public record RetentionRules(Rule standard, Map<String, Rule> methods) {
 
-    public static final RetentionRules DEFAULT = new RetentionRules(Rule.DEFAULT, Map.of());
+    public static final RetentionRules DEFAULT = new RetentionRules(Rule.FOREVER, Map.of());
 
     /**
      * @param maxAge null for no limit
-     * @param hasSizeLimit whether the oldest failed triggers of a method also give way to its later ones
+     * @param hasSizeLimit in stored rules, marks a rule that the application has not chosen. Such a rule is read as {@link #FOREVER}
      */
     public record Rule(@Nullable Duration maxAge, boolean hasSizeLimit) {
 
-        public static final Rule DEFAULT = new Rule(Retention.MAX_AGE, true);
         public static final Rule FOREVER = new Rule(null, false);
 
         private static final Duration LONGEST = Duration.ofDays(36_500);
+
+        public Rule {
+            maxAge = hasSizeLimit ? null : maxAge;
+            hasSizeLimit = false;
+        }
 
         /**
          * Reads a duration or {@code forever}.
@@ -53,12 +56,6 @@ public record RetentionRules(Rule standard, Map<String, Rule> methods) {
             }
             return new Rule(maxAge, false);
         }
-
-        /** Nobody has chosen the default, so it must not delete what was kept by choice, as it would after a rollback. */
-        private Rule replacing(Rule stored) {
-            boolean isLonger = stored.maxAge == null || stored.maxAge.compareTo(Retention.MAX_AGE) >= 0;
-            return equals(DEFAULT) && isLonger ? stored : this;
-        }
     }
 
     public Rule of(String method) {
@@ -67,7 +64,7 @@ public record RetentionRules(Rule standard, Map<String, Rule> methods) {
 
     /** Not named like a getter, which would become a field of the stored JSON. */
     public boolean hasOnlyDefaults() {
-        return standard.equals(Rule.DEFAULT) && methods.values().stream().allMatch(Rule.DEFAULT::equals);
+        return standard.equals(Rule.FOREVER) && methods.values().stream().allMatch(Rule.FOREVER::equals);
     }
 
     private static String key(String prefix) {
@@ -92,8 +89,8 @@ public record RetentionRules(Rule standard, Map<String, Rule> methods) {
                 documents.get(key(prefix)).defaultIfEmpty("").flatMap(content -> {
                     RetentionRules stored = decode(prefix, content);
                     Map<String, Rule> all = new TreeMap<>(stored.methods);
-                    methods.forEach((method, rule) -> all.put(method, rule.replacing(stored.of(method))));
-                    RetentionRules merged = new RetentionRules(standard.replacing(stored.standard), all);
+                    all.putAll(methods);
+                    RetentionRules merged = new RetentionRules(standard, all);
                     return merged.equals(stored)
                             ? Mono.just(merged)
                             : SchedulerDocuments.replace(documents, key(prefix), content, merged)

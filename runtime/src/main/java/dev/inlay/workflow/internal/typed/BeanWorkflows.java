@@ -47,24 +47,21 @@ public final class BeanWorkflows {
     private final Recorder recorder;
 
     /** @param threads starts a thread for each task, or has an idle one */
-    public BeanWorkflows(LazyWorkflows block, Proxies proxies, Executor threads, ExecutorSettings settings) {
-        this(block, proxies, threads, false, settings, ReplayMode.ON_CACHE_MISS, AnnotationReader.PLAIN);
+    public BeanWorkflows(LazyWorkflows block, Proxies proxies, Executor threads) {
+        this(block, proxies, threads, ReplayMode.ON_CACHE_MISS, AnnotationReader.PLAIN);
     }
 
-    /** @param isStrict the value of {@code inlay.workflows.strict} */
     public BeanWorkflows(
             LazyWorkflows block,
             Proxies proxies,
             Executor threads,
-            boolean isStrict,
-            ExecutorSettings settings,
             ReplayMode replays,
             AnnotationReader annotations) {
         BlockContext context = block.context();
         this.block = block;
-        Values codec = new Values(context.json(), context.app().appId(), isStrict);
+        Values codec = new Values(context.json(), context.app().appId());
         this.catalog = new Catalog(
-                proxies, codec, threads, annotations, new WorkflowContracts(block.contracts(), codec), settings);
+                proxies, codec, threads, annotations, new WorkflowContracts(block.contracts(), codec));
         this.executions =
                 new Executions(catalog, replays == ReplayMode.ON_CACHE_MISS, context.maxBodySize(), context.time());
         this.recorder = new Recorder(catalog, context.maxBodySize() / 2);
@@ -84,7 +81,7 @@ public final class BeanWorkflows {
      */
     public EmbeddedWorker worker(
             List<Class<?>> workflows, List<ActivityBean> beans, Map<String, QueueSettings> queues, Scheduler threads) {
-        return worker(workflows, beans, queues, threads, new StopPolicy(null, null), null);
+        return worker(workflows, beans, queues, threads, StopPolicy.DEFAULT, null);
     }
 
     /** The same with settings for the attempts that are stopped, and the outbox that the signals of workflows must not overtake. */

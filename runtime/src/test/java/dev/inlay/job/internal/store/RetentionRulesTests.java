@@ -19,12 +19,17 @@ class RetentionRulesTests {
     }
 
     @Test
-    void storedRulesOpen() {
+    void storedRulesOpenAndOnlyAChosenOneDeletes() {
         String stored = """
-                {"standard":{"maxAge":null,"hasSizeLimit":false},"methods":{"Mails.send":{"maxAge":"PT168H","hasSizeLimit":true}}}""";
+                {"standard":{"maxAge":null,"hasSizeLimit":false},"methods":{"Mails.send":{"maxAge":"PT168H","hasSizeLimit":true},"Pay.out":{"maxAge":"PT720H","hasSizeLimit":false}}}""";
 
         assertThat(SchedulerDocuments.decode("rules", stored, RetentionRules.class))
                 .isEqualTo(new RetentionRules(
-                        RetentionRules.Rule.FOREVER, Map.of("Mails.send", RetentionRules.Rule.DEFAULT)));
+                        RetentionRules.Rule.FOREVER,
+                        Map.of(
+                                "Mails.send",
+                                RetentionRules.Rule.FOREVER,
+                                "Pay.out",
+                                RetentionRules.Rule.parse("failedRetention", "30d"))));
     }
 }

@@ -12,6 +12,7 @@ import dev.inlay.job.internal.cluster.JobImport;
 import dev.inlay.job.internal.run.TaskData;
 import dev.inlay.job.internal.store.FailedTriggerStore;
 import dev.inlay.job.internal.store.JobExport;
+import dev.inlay.job.internal.store.QueuedFailedTriggers;
 import dev.inlay.job.internal.store.RetentionRules;
 import dev.inlay.job.internal.trigger.JobKeys;
 import dev.inlay.job.internal.trigger.TaskNames;
@@ -84,58 +85,55 @@ public abstract class FailedTriggerRules extends JobStoreRules {
     }
 
     @Test
-    void theOldestGiveWayByNumberBytesAndAgeButNotToOtherApplications() {
+    void withoutARetentionNothingExpiresAndThatOfAnApplicationConcernsNoOther() {
         fail("shop2", "other", 3);
-        List.of("a", "b", "c", "d").forEach(name -> fail("shop", name, 10_000));
+        fail("shop", "a", 10);
         FailedTriggerStore kept = store.failedTriggers();
+        assertThat(after(kept.trim(JobKeys.FAILED, now.plus(Duration.ofDays(3650)))))
+                .containsExactly("a");
 
-        assertThat(after(kept.trim(SHOP, new Retention(3, 1 << 20), now))).containsExactly("d", "c", "b");
-        assertThat(after(kept.trim(SHOP, new Retention(3, 25_000), now))).containsExactly("d", "c");
-        assertThat(after(kept.trim(SHOP, new Retention(3, 1), now))).containsExactly("d");
+        RetentionRules week = new RetentionRules(RetentionRules.Rule.parse("retention", "7d"), Map.of());
+        get(kept.retain(SHOP, week).thenReturn(true));
+        Instant end = now.plus(Duration.ofDays(7));
+
+        assertThat(after(kept.trim(JobKeys.FAILED, end.minusSeconds(1)))).containsExactly("a");
+        assertThat(after(kept.trim(JobKeys.FAILED, end))).isEmpty();
         assertThat(failed(JobKeys.failedOf("default", "shop2")))
                 .singleElement()
                 .returns(new JobData("zeros", new byte[3]), FailedTrigger::data);
-        assertThat(after(kept.trim(
-                        JobKeys.FAILED,
-                        Retention.PER_METHOD,
-                        now.plus(Retention.MAX_AGE).minusSeconds(1))))
-                .containsExactly("d");
-        assertThat(after(kept.trim(JobKeys.FAILED, Retention.PER_METHOD, now.plus(Retention.MAX_AGE))))
-                .isEmpty();
     }
 
     @Test
-    void theFailuresOfAMethodEvictOnlyItsOwnAndNoneIfItHasARetention() {
-        RetentionRules rules =
-                new RetentionRules(RetentionRules.Rule.DEFAULT, Map.of("kept", RetentionRules.Rule.FOREVER));
-        get(store.failedTriggers().retain(SHOP, rules).thenReturn(true));
-        Stream.of("payout:1", "kept:1", "kept:2", "mail:1", "mail:2", "mail:3")
-                .forEach(task -> fail("shop", TaskNames.PREFIX + task, 10));
+    void aFullFileKeepsTheNewestOfEachMethodByNumberAndBytes() {
+        fail("shop", TaskNames.PREFIX + "payout:1", 10);
+        List.of("a", "b", "c", "d").forEach(name -> fail("shop", name, 10_000));
+        QueuedFailedTriggers kept = (QueuedFailedTriggers) store.failedTriggers();
+        String payout = TaskNames.PREFIX + "payout:1";
 
-        assertThat(after(store.failedTriggers().trim(SHOP, new Retention(1, 1), now)))
-                .map(name -> name.substring(TaskNames.PREFIX.length()))
-                .containsExactly("mail:3", "kept:2", "kept:1", "payout:1");
+        assertThat(after(kept.limitAll(new Retention(5, 1 << 20)))).containsExactly("d", "c", "b", "a", payout);
+        assertThat(after(kept.limitAll(new Retention(4, 1 << 20)))).containsExactly("d", "c", payout);
+        assertThat(after(kept.limitAll(new Retention(4, 2)))).containsExactly("d", payout);
     }
 
     @Test
-    void onlyARetentionThatWasChosenShortensAnother() {
+    void anInstanceReplacesOnlyTheRetentionsOfItsOwnMethods() {
         RetentionRules.Rule month = RetentionRules.Rule.parse("retention", "30d");
         RetentionRules.Rule hour = RetentionRules.Rule.parse("retention", "1h");
-        RetentionRules.Rule none = RetentionRules.Rule.DEFAULT;
+        RetentionRules.Rule forever = RetentionRules.Rule.FOREVER;
         FailedTriggerStore kept = store.failedTriggers();
         Stream.of("payout:1", "mail:1", "print:1").forEach(task -> fail("shop", TaskNames.PREFIX + task, 10));
         fail("shop", "report", 10);
 
         for (RetentionRules rules : List.of(
-                new RetentionRules(RetentionRules.Rule.FOREVER, Map.of("payout", month, "print", hour)),
-                new RetentionRules(none, Map.of("payout", none, "print", none, "mail", hour)))) {
+                new RetentionRules(hour, Map.of("payout", month, "print", hour)),
+                new RetentionRules(forever, Map.of("print", forever, "mail", hour)))) {
             get(kept.retain(SHOP, rules).thenReturn(true));
         }
 
-        assertThat(after(kept.trim(SHOP, Retention.PER_METHOD, now.plus(Duration.ofDays(1)))))
+        assertThat(after(kept.trim(SHOP, now.plus(Duration.ofDays(1)))))
                 .containsExactly("report", TaskNames.PREFIX + "print:1", TaskNames.PREFIX + "payout:1");
-        assertThat(after(kept.trim(SHOP, Retention.PER_METHOD, now.plus(Duration.ofDays(8)))))
-                .containsExactly("report", TaskNames.PREFIX + "payout:1");
+        assertThat(after(kept.trim(SHOP, now.plus(Duration.ofDays(31)))))
+                .containsExactly("report", TaskNames.PREFIX + "print:1");
     }
 
     @Test

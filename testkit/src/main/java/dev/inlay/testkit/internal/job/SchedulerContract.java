@@ -6,7 +6,6 @@ import static org.awaitility.Awaitility.await;
 
 import dev.inlay.component.AppIdentity;
 import dev.inlay.internal.schedule.JobNotFoundException;
-import dev.inlay.internal.schedule.Retention;
 import dev.inlay.internal.schedule.UndeliveredException;
 import dev.inlay.job.internal.DeclaredJobs;
 import dev.inlay.job.internal.DormantSchedules;
@@ -370,14 +369,12 @@ public abstract class SchedulerContract {
     }
 
     @Test
-    void aFailedTriggerIsKeptForAWeek() {
+    void aFailedTriggerIsKeptWithoutARetention() {
         FailedTrigger trigger = fail(once(REPORT, DROP));
 
-        restartAfter(Retention.MAX_AGE.minusHours(1));
+        restartAfter(Duration.ofDays(3650));
+
         assertThat(failed()).containsExactly(trigger);
-        restartAfter(Duration.ofHours(1));
-        assertThat(failed()).isEmpty();
-        assertThat(scheduler.failedTriggers().retry(trigger.id()).block(LIMIT)).isZero();
     }
 
     @Test

@@ -77,7 +77,7 @@ public abstract class TaskSearchContract extends SchedulerContract {
         add(app, "fails", 1, failure);
         add(app, "pays", 1, failure);
         JobRegistry registry = app.client(JobRegistry.class);
-        registry.setKeepsArguments(true);
+        registry.methodNames().forEach(registry::keepArgumentsOf);
         registry.tasks().setRecorder(new TaskRecorder() {
             @Override
             public <T> Recorded record(Class<T> type, TaskCall<T> call) {
@@ -275,7 +275,6 @@ public abstract class TaskSearchContract extends SchedulerContract {
     @Test
     void failedWorkStaysForTheRetentionOfItsMethodAlsoWhereNoInstanceHasTheMethod() {
         JobRegistry registry = create();
-        registry.retention().setStandard(RetentionRules.Rule.FOREVER);
         registry.retention().set("fails", RetentionRules.Rule.parse("failedRetention", "30d"));
         run();
         for (String method : List.of("fails", "pays")) {

@@ -28,7 +28,6 @@ public final class SpringApplications {
         List<String> arguments = new ArrayList<>(List.of(
                 "--spring.application.name=" + appId,
                 "--spring.main.banner-mode=off",
-                "--inlay.defaults=3",
                 "--inlay.host-address=127.0.0.1"));
         if (zipkin == null) {
             arguments.add(Stream.of(

@@ -100,7 +100,6 @@ class TaskRestartTests {
                 home,
                 all.size(),
                 "--spring.datasource.hikari.transaction-isolation=TRANSACTION_" + isolation,
-                "--inlay.defaults=3",
                 "--inlay.shutdown-grace=500ms",
                 "--inlay.cluster.lease=10s",
                 "--days=" + (1 + all.size()));

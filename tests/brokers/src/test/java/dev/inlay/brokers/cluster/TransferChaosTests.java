@@ -96,7 +96,6 @@ class TransferChaosTests {
         try (PgBouncer pooler = new PgBouncer(server.port(), "transaction", 40, folder)) {
             properties.addAll(server.propertiesAt(pooler.port()));
             properties.add("--spring.datasource.hikari.data-source-properties.prepareThreshold=0");
-            properties.add("--inlay.defaults=3");
             transferWithoutNetwork();
         }
     }

@@ -122,7 +122,6 @@ final class Fleet implements AutoCloseable {
                 "--spring.main.web-application-type=none",
                 "--spring.datasource.url=" + server.jdbcUrl("postgres"),
                 "--inlay.cluster.store=postgresql",
-                "--inlay.defaults=3",
                 "--inlay.shutdown-grace=500ms",
                 "--inlay.cluster.lease=10s",
                 "--inlay.host-address=127.0.0.1"));

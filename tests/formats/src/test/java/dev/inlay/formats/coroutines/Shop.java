@@ -30,7 +30,6 @@ class Shop {
                         "--inlay.components.statestore.type=state.sqlite",
                         "--inlay.components.statestore.metadata.connectionString=" + state,
                         "--inlay.components.statestore.metadata.actorStateStore=true",
-                        "--inlay.defaults=2",
                         "--inlay.background.keep-alive=false",
                         "--inlay.workflows.queues.errands.concurrency=1",
                         "--inlay.workflows.queues.errands.per-key=1");

@@ -43,7 +43,6 @@ class AheadOfTimeTests {
 
         Files.writeString(secrets, "{\"word\": \"sesame\"}");
         assertWorks(processed, settings, Stream.of("-Dspring.aot.enabled=true"));
-        assertWorks(processed, settings, Stream.of("-Dspring.aot.enabled=true", "-Dinlay.defaults=2"));
     }
 
     private void assertWorks(ClassPath processed, List<String> settings, Stream<String> atRuntime) throws Exception {

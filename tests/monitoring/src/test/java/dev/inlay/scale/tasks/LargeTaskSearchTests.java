@@ -105,8 +105,7 @@ class LargeTaskSearchTests {
                 "--HOME=" + home,
                 "--spring.datasource.url=" + server.getJdbcUrl("postgres", "postgres"),
                 "--inlay.isolated=false",
-                "--inlay.cluster.store=postgresql",
-                "--inlay.defaults=3");
+                "--inlay.cluster.store=postgresql");
         jobs = application.getBean(JobClient.class).blocking();
         List<String> warnings = warningsOf("dapr.runtime.scheduler");
         jobs.pause("print");

@@ -117,7 +117,6 @@ class MovingShop {
                 "spring.data.jpa.repositories.enabled=false",
                 "spring.flyway.enabled=false",
                 "spring.liquibase.enabled=false",
-                "inlay.defaults=3",
                 "inlay.host-address=127.0.0.1",
                 "inlay.isolated=false",
                 "inlay.cluster.lease=2s",

@@ -52,13 +52,12 @@ import org.springframework.transaction.support.TransactionSynchronizationManager
 import org.springframework.transaction.support.TransactionTemplate;
 import reactor.core.publisher.Flux;
 
-/** Jobs in transactions with each version of the defaults. The contexts have only the runtime and a database. */
+/** Jobs in transactions with the default settings and with others. The contexts have only the runtime and a database. */
 @ExtendWith(OutputCaptureExtension.class)
 class JobDefaultsTests {
 
     private static final Duration LIMIT = Duration.ofSeconds(30);
     private static final JobOptions LATER = JobOptions.after(Duration.ofDays(1));
-    private static final String VERSION_2 = "inlay.defaults=2";
     private static final String NO_TABLES = "inlay.outbox.create-tables=false";
 
     @Lazy
@@ -173,25 +172,9 @@ class JobDefaultsTests {
     }
 
     @Test
-    void version_1_changes_jobs_at_once_and_warns_once_when_that_can_do_harm(CapturedOutput log) {
-        withJdbc().run(context -> {
-            assertImmediateWhereNoCommitIsAwaited(context);
-            assertThat(warnings(log)).isEmpty();
-
-            rollBack(() -> jobs(context).delete("any"));
-            assertThat(warnings(log)).singleElement().asString().contains(VERSION_2);
-            rollBack(() -> jobs(context).schedule("rolled back", LATER));
-
-            assertThat(names(context)).containsExactly("rolled back");
-            assertThat(warnings(log)).hasSize(1);
-            assertThat(tables()).isEmpty();
-        });
-    }
-
-    @Test
-    void version_1_warns_in_a_reactive_transaction(CapturedOutput log) {
+    void with_the_outbox_disabled_a_reactive_transaction_is_warned(CapturedOutput log) {
         ConnectionFactory connections = ConnectionFactories.get("r2dbc:h2:mem:///" + UUID.randomUUID());
-        application().withBean(ConnectionFactory.class, () -> connections).run(context -> {
+        application("inlay.outbox.enabled=false").withBean(ConnectionFactory.class, () -> connections).run(context -> {
             TransactionalOperator.create(new R2dbcTransactionManager(connections))
                     .transactional(context.getBean(JobClient.class).schedule("reactive", LATER))
                     .block(LIMIT);
@@ -202,7 +185,7 @@ class JobDefaultsTests {
     }
 
     @Test
-    void an_application_that_chooses_the_old_default_is_not_warned(CapturedOutput log) {
+    void an_application_that_keeps_jobs_out_of_transactions_is_not_warned(CapturedOutput log) {
         withJdbc("inlay.outbox.jobs=false").run(context -> {
             rollBack(() -> jobs(context).schedule("rolled back", LATER));
 
@@ -212,8 +195,8 @@ class JobDefaultsTests {
     }
 
     @Test
-    void version_2_makes_jobs_part_of_transactions_even_while_beans_are_created(CapturedOutput log) {
-        withJdbc(VERSION_2).withBean(EarlyUser.class).run(context -> {
+    void jobs_are_part_of_transactions_even_while_beans_are_created(CapturedOutput log) {
+        withJdbc().withBean(EarlyUser.class).run(context -> {
             assertImmediateWhereNoCommitIsAwaited(context);
             rollBack(() -> jobs(context).schedule("rolled back", LATER));
             commit(() -> {
@@ -227,8 +210,21 @@ class JobDefaultsTests {
     }
 
     @Test
-    void version_2_schedules_jobs_without_a_database() {
-        application(VERSION_2).run(context -> {
+    void a_rollback_takes_back_both_a_new_job_and_a_deletion() {
+        withJdbc().run(context -> {
+            BlockingJobClient jobs = jobs(context);
+            commit(() -> jobs.schedule("overdue-unpaid", LATER));
+            rollBack(() -> jobs.delete("overdue-unpaid"));
+            rollBack(() -> jobs.schedule("overdue-never-invoiced", LATER));
+            commit(() -> jobs.schedule("overdue-control", LATER));
+
+            awaitJobs(context, "overdue-unpaid", "overdue-control");
+        });
+    }
+
+    @Test
+    void jobs_are_scheduled_without_a_database() {
+        application().run(context -> {
             jobs(context).schedule("any", LATER);
 
             assertThat(names(context)).containsExactly("any");
@@ -236,8 +232,8 @@ class JobDefaultsTests {
     }
 
     @Test
-    void version_2_schedules_jobs_with_the_outbox_disabled_and_says_that_they_do_not_wait(CapturedOutput log) {
-        withJdbc(VERSION_2, "inlay.outbox.enabled=false")
+    void jobs_are_scheduled_with_the_outbox_disabled_and_the_log_says_that_they_do_not_wait(CapturedOutput log) {
+        withJdbc("inlay.outbox.enabled=false")
                 .withBean(EarlyUser.class)
                 .run(context -> {
                     assertThat(names(context)).containsExactly("early");
@@ -247,13 +243,13 @@ class JobDefaultsTests {
 
     @Test
     void missing_tables_are_a_warning_unless_the_application_has_asked_for_the_outbox(CapturedOutput log) {
-        withJdbc(VERSION_2, NO_TABLES).withBean(EarlyUser.class).run(context -> {
+        withJdbc(NO_TABLES).withBean(EarlyUser.class).run(context -> {
             commit(() -> jobs(context).schedule("late", LATER));
 
             assertThat(names(context)).containsExactlyInAnyOrder("early", "late");
             assertThat(warnings(log)).singleElement().asString().contains("inlay.outbox.create-tables=true");
         });
-        withJdbc(VERSION_2, NO_TABLES, "inlay.outbox.jobs=true")
+        withJdbc(NO_TABLES, "inlay.outbox.jobs=true")
                 .run(context -> assertThatExceptionOfType(MissingTableException.class)
                         .isThrownBy(() -> commit(() -> jobs(context).schedule("refused", LATER))));
     }
@@ -272,9 +268,9 @@ class JobDefaultsTests {
 
     @Test
     void a_change_outside_a_transaction_does_not_overtake_a_committed_change_of_its_job() {
-        withJdbc(VERSION_2).run(owner -> {
+        withJdbc().run(owner -> {
             BlockingJobClient jobs = jobs(owner);
-            withJdbc(VERSION_2).run(other -> {
+            withJdbc().run(other -> {
                 BlockingJobClient ofOther = jobs(other);
                 commit(() -> {
                     deleteWithoutRelay(jobs, "blocker");
@@ -301,7 +297,7 @@ class JobDefaultsTests {
         pool.setDataSource(database);
         pool.setMaximumPoolSize(1);
         JdbcTransactionManager ofPool = new JdbcTransactionManager(pool);
-        application(VERSION_2)
+        application()
                 .withBean(DataSource.class, () -> pool)
                 .withBean(JdbcTransactionManager.class, () -> ofPool)
                 .run(context -> {
@@ -321,20 +317,6 @@ class JobDefaultsTests {
                 });
     }
 
-    @Test
-    void version_1_changes_a_job_outside_a_transaction_at_once_and_warns_if_that_can_overtake(CapturedOutput log) {
-        withJdbc("inlay.outbox.jobs=true").run(context -> {
-            BlockingJobClient jobs = jobs(context);
-            commit(() -> deleteWithoutRelay(jobs, "moved"));
-            jobs.schedule("unrelated", LATER);
-            assertThat(log).doesNotContain("ordered-jobs");
-
-            assertThat(jobs.scheduleIfAbsent("moved", LATER, null)).isTrue();
-            assertThat(jobs.scheduleIfAbsent("moved", LATER, null)).isFalse();
-            assertThat(log).containsOnlyOnce("inlay.outbox.ordered-jobs=true");
-        });
-    }
-
     /** The relay holds back all later changes, until {@link #resumeRelay}. */
     private void deleteWithoutRelay(BlockingJobClient jobs, String name) {
         jobs.delete(name);
@@ -347,7 +329,7 @@ class JobDefaultsTests {
 
     @Test
     void a_change_that_gets_no_connection_returns_and_is_stored_later_even_after_a_burst() {
-        withJdbc(VERSION_2).run(context -> {
+        withJdbc().run(context -> {
             BlockingJobClient jobs = jobs(context);
             commit(() -> {
                 deleteWithoutRelay(jobs, "blocker");
@@ -367,7 +349,7 @@ class JobDefaultsTests {
     /** Any wait for each change would exceed the limit many times. */
     @Test
     void callers_that_hold_a_connection_do_not_each_wait_for_an_exhausted_pool() {
-        withJdbc(VERSION_2).run(context -> {
+        withJdbc().run(context -> {
             BlockingJobClient jobs = jobs(context);
             commit(() -> jobs.delete("moved"));
 
@@ -388,7 +370,7 @@ class JobDefaultsTests {
 
     @Test
     void a_reactive_chain_of_thousands_stays_in_its_jdbc_transaction_and_adds_one_synchronization() {
-        withJdbc(VERSION_2).run(context -> {
+        withJdbc().run(context -> {
             JobClient jobs = context.getBean(JobClient.class);
             rollBack(() -> {
                 int before =
@@ -409,9 +391,9 @@ class JobDefaultsTests {
 
     /** Each instance has a scheduler of its own here, which shows who has applied a change. */
     @Test
-    void changes_that_version_2_has_left_in_the_outbox_are_applied_by_either_version() {
-        withJdbc().withBean(LazyUser.class).run(beside -> {
-            withJdbc(VERSION_2).run(crashing -> {
+    void changes_that_are_left_in_the_outbox_are_applied_whatever_the_setting_for_jobs_is() {
+        withJdbc("inlay.outbox.jobs=false").withBean(LazyUser.class).run(beside -> {
+            withJdbc().run(crashing -> {
                 assertThat(tables()).as("tables before the first use of jobs").isEmpty();
                 BlockingJobClient jobs = jobs(crashing);
                 for (String name : List.of("beside", "1", "2")) {
@@ -425,10 +407,10 @@ class JobDefaultsTests {
             reveal("beside");
             awaitJobs(beside, "beside");
         });
-        for (String version : List.of("1", "2")) {
-            reveal(version);
-            withJdbc("inlay.defaults=" + version).withBean(LazyUser.class).run(next -> awaitJobs(next, version));
-        }
+        reveal("1");
+        withJdbc("inlay.outbox.jobs=false").withBean(LazyUser.class).run(next -> awaitJobs(next, "1"));
+        reveal("2");
+        withJdbc().withBean(LazyUser.class).run(next -> awaitJobs(next, "2"));
         assertThat(sql.queryForList("SELECT id FROM inlay_outbox")).isEmpty();
     }
 
@@ -452,7 +434,7 @@ class JobDefaultsTests {
     @ParameterizedTest
     @ValueSource(strings = {"inlay.outbox.enabled", "inlay.outbox.create-tables"})
     void a_task_that_cannot_wait_for_the_commit_is_refused_with_the_cure(String property) {
-        withTasks(VERSION_2, property + "=false")
+        withTasks(property + "=false")
                 .run(context -> assertThatThrownBy(() -> commit(() -> enqueue(context)))
                         .hasMessageContaining(property + "=true"));
     }
@@ -469,7 +451,7 @@ class JobDefaultsTests {
 
     @Test
     void a_replica_with_its_own_state_file_notices_the_other_one_in_the_outbox() {
-        withJdbc(VERSION_2).run(first -> withJdbc(VERSION_2).run(second -> {
+        withJdbc().run(first -> withJdbc().run(second -> {
             jobs(first).schedule("report", LATER);
             jobs(second).schedule("report", LATER);
 
@@ -481,7 +463,7 @@ class JobDefaultsTests {
 
     @Test
     void a_job_keeps_the_context_of_its_caller_although_the_outbox_is_asked_first() {
-        withJdbc(VERSION_2).run(context -> {
+        withJdbc().run(context -> {
             InlayRuntime runtime = context.getBean(InlayRuntime.class);
             runtime.client(JobRegistry.class)
                     .setContext(

@@ -56,7 +56,6 @@ import reactor.core.scheduler.Schedulers;
 class WorkflowTransactionTests {
 
     private static final String TIMED_OUT = TimeoutException.class.getName();
-    private static final String VERSION_2 = "--inlay.defaults=2";
 
     /** The first three are on PostgreSQL. The last is the application of a test, whose starts and signals wait in memory. */
     enum Setup {
@@ -148,7 +147,7 @@ class WorkflowTransactionTests {
     @ParameterizedTest
     @EnumSource(names = {"JPA", "R2DBC", "ISOLATED"})
     void only_the_attempt_of_an_activity_that_commits_schedules_its_job(Setup setup) throws IOException {
-        use(setup, VERSION_2);
+        use(setup);
         JobClient jobs = bank.jobs();
         JobOptions later = JobOptions.after(Duration.ofDays(1));
 
@@ -164,7 +163,7 @@ class WorkflowTransactionTests {
     @ParameterizedTest
     @EnumSource(names = {"JPA", "R2DBC", "MARIADB"})
     void a_change_of_a_job_right_after_a_commit_does_not_overtake_the_committed_one(Setup setup) throws IOException {
-        use(setup, VERSION_2);
+        use(setup);
         JobClient jobs = bank.jobs();
         JobOptions later = JobOptions.after(Duration.ofDays(1));
         List<String> names = IntStream.range(0, 20).mapToObj(i -> id + i).toList();

@@ -20,7 +20,6 @@ import dev.inlay.workflow.WorkflowContext;
 import dev.inlay.workflow.internal.EmbeddedWorker;
 import dev.inlay.workflow.internal.LazyWorkflows;
 import dev.inlay.workflow.internal.typed.BeanWorkflows;
-import dev.inlay.workflow.internal.typed.ExecutorSettings;
 import dev.inlay.workflow.internal.typed.activity.ActivityBean;
 import dev.inlay.workflow.internal.typed.declaration.Proxies;
 import java.lang.reflect.InvocationHandler;
@@ -125,7 +124,7 @@ class DynamoDbWorkflowTests {
                 .build();
         ExecutorService threads = Executors.newCachedThreadPool();
         LazyWorkflows block = runtime.client(LazyWorkflows.class);
-        BeanWorkflows workflows = new BeanWorkflows(block, INTERFACES, threads, ExecutorSettings.UNSET);
+        BeanWorkflows workflows = new BeanWorkflows(block, INTERFACES, threads);
         Shop shop = item -> {
             reserved.add(item);
             return "reserved " + item;

@@ -4,13 +4,11 @@ import com.fasterxml.jackson.annotation.JsonAutoDetect.Visibility;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.PropertyAccessor;
 import dev.inlay.codec.JsonCodec;
-import dev.inlay.spring.InlayProperties;
 import java.text.SimpleDateFormat;
 import java.util.Arrays;
 import java.util.TimeZone;
 import java.util.function.Function;
 import java.util.stream.Stream;
-import org.springframework.beans.factory.support.DefaultListableBeanFactory;
 import org.springframework.mock.env.MockEnvironment;
 import tools.jackson.core.JsonGenerator;
 import tools.jackson.core.JsonParser;
@@ -122,9 +120,6 @@ public final class RestMapper {
 
     public JsonCodec codec() {
         return new InlayJacksonAutoConfiguration()
-                .inlayJsonCodec(
-                        builder.addModule(module).build(),
-                        new MockEnvironment(),
-                        new DefaultListableBeanFactory().getBeanProvider(InlayProperties.class));
+                .inlayJsonCodec(builder.addModule(module).build(), new MockEnvironment());
     }
 }

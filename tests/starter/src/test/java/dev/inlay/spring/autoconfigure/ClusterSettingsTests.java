@@ -94,8 +94,7 @@ class ClusterSettingsTests {
                 application("inlay.cluster.store=redis", "spring.data.redis.host=redis.invalid");
 
         assertRefused(redis.withPropertyValues("inlay.cluster.calls=database"), "Calls cannot go through Redis");
-        redis.withPropertyValues("inlay.defaults=3")
-                .run(context -> assertThat(context).hasNotFailed());
+        redis.run(context -> assertThat(context).hasNotFailed());
     }
 
     @Test

@@ -27,7 +27,7 @@ import org.springframework.boot.test.context.runner.ApplicationContextRunner;
 import reactor.core.publisher.Flux;
 import reactor.core.scheduler.Schedulers;
 
-/** With version 3 of the defaults, a default component starts when the application has code for it, or first calls it. */
+/** A default component starts when the application has code for it, or first calls it. */
 @Tag("slow")
 class DeferredComponentsTests {
 
@@ -48,7 +48,7 @@ class DeferredComponentsTests {
         return new ApplicationContextRunner()
                 .withConfiguration(
                         AutoConfigurations.of(InlayAutoConfiguration.class, InlayMethodAutoConfiguration.class))
-                .withPropertyValues("HOME=" + home, "spring.application.name=shop", "inlay.defaults=3");
+                .withPropertyValues("HOME=" + home, "spring.application.name=shop", "inlay.start.port=when-needed");
     }
 
     /** Its folder is a file. Unlike the embedded broker, it has no {@code ignoreErrors}, as that of a cluster. */
@@ -83,13 +83,13 @@ class DeferredComponentsTests {
     }
 
     @Test
-    void theFirstInvocationOpensTheRegistryAndNamesThePropertyForThePort() {
+    void theFirstInvocationOpensTheRegistry() {
         application().run(context -> {
             assertThatThrownBy(() -> context.getBean(InlayRuntime.class)
                             .invoke()
                             .get("billing", "invoices", String.class)
                             .block(LIMIT))
-                    .hasMessageContainingAll("no instance of billing found", "registry.db", "inlay.start.port=always");
+                    .hasMessageContainingAll("no instance of billing found", "registry.db");
             assertThat(home.resolve(".inlay/registry.db")).exists();
         });
     }
@@ -131,10 +131,9 @@ class DeferredComponentsTests {
         });
     }
 
-    @ParameterizedTest
-    @ValueSource(strings = {"inlay.defaults=2", "inlay.start.components=all"})
-    void otherwiseTheStartOpensEverything(String property) {
-        application().withPropertyValues(property).run(context -> {
+    @Test
+    void otherwiseTheStartOpensEverything() {
+        application().withPropertyValues("inlay.start.components=all").run(context -> {
             assertThat(home.resolve(".inlay/events.db")).exists();
             assertThat(home.resolve(".inlay/registry.db")).exists();
         });

@@ -27,8 +27,6 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
 import org.springframework.beans.factory.annotation.Autowired;
 import org.springframework.boot.WebApplicationType;
 import org.springframework.boot.autoconfigure.ImportAutoConfiguration;
@@ -45,7 +43,6 @@ import org.springframework.stereotype.Component;
 @ExtendWith(OutputCaptureExtension.class)
 class MethodNameTests {
 
-    private static final String STRICT = "--inlay.contract.strict=true";
     private static final String ONLY_ENQUEUES = "--inlay.jobs.exclude=*";
 
     private final List<String> calls = new CopyOnWriteArrayList<>();
@@ -107,23 +104,17 @@ class MethodNameTests {
     @Component("sms")
     static class Sms extends Channel {}
 
-    @ParameterizedTest
-    @CsvSource({
-        "false, false, Channel.poll deliver",
-        "false, true, Channel.poll deliver",
-        "true, true, Mail.poll deliver.mail"
-    })
-    void aSecondBeanLeavesTheTasksAndTheScheduleOfTheFirst(boolean wasStrict, boolean isStrict, String names) {
+    @Test
+    void aSecondBeanLeavesTheTasksAndTheScheduleOfTheFirst() {
         Instant[] due = new Instant[1];
         deploy(
                 List.of(Mail.class),
                 jobs -> {
-                    assertThat(methods(jobs)).containsExactly(names.split(" "));
+                    assertThat(methods(jobs)).containsExactly("Mail.poll", "deliver.mail");
                     jobs.enqueue(Mail.class, mail -> mail.deliver(1));
                     due[0] = status(jobs, "Mail.poll").nextTime();
                 },
-                ONLY_ENQUEUES,
-                "--inlay.contract.strict=" + wasStrict);
+                ONLY_ENQUEUES);
 
         deploy(
                 List.of(Sms.class, Mail.class),
@@ -131,8 +122,7 @@ class MethodNameTests {
                     awaitCalls("Mail delivers 1");
                     assertThat(methods(jobs)).containsExactly("Mail.poll", "Sms.poll", "deliver.mail", "deliver.sms");
                     assertThat(status(jobs, "Mail.poll").nextTime()).isEqualTo(due[0]);
-                },
-                "--inlay.contract.strict=" + isStrict);
+                });
     }
 
     @Test
@@ -149,7 +139,6 @@ class MethodNameTests {
                     awaitCalls("Mail delivers 1");
                     assertThat(status(jobs, "Channel.poll").name()).isEqualTo("Mail.poll");
                 },
-                STRICT,
                 "--inlay.jobs.include=deliver");
 
         assertThat(log).doesNotContain("matches no job method");
@@ -305,19 +294,6 @@ class MethodNameTests {
                     awaitCalls("Sandbox first", "Live second", "Preferred third", "Live charges");
                     assertThatThrownBy(() -> jobs.enqueue(Gateway.class, Gateway::charge))
                             .hasMessageContainingAll("Sandbox", "Gateway.charge lacks @Durable");
-                },
-                STRICT);
-    }
-
-    @Test
-    void withoutStrictnessATaskPassesOverABeanThatLacksTheAnnotationWithOneWarning(CapturedOutput log) {
-        deploy(List.of(Live.class, Sandbox.class), jobs -> {
-            jobs.enqueue(Gateway.class, Gateway::charge);
-            jobs.enqueue(Gateway.class, Gateway::charge);
-
-            awaitCalls("Live charges", "Live charges");
-        });
-
-        assertThat(log).containsOnlyOnce("Sandbox', whose method Gateway.charge lacks @Durable");
+                });
     }
 }

@@ -27,8 +27,6 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
 import org.springframework.boot.WebApplicationType;
 import org.springframework.boot.autoconfigure.AutoConfigurationPackage;
 import org.springframework.boot.autoconfigure.ImportAutoConfiguration;
@@ -164,11 +162,9 @@ class WebTierTests {
                 .containsAll(tasks.stream().map(task -> task.split(":")[1]).toList());
     }
 
-    @ParameterizedTest
-    @ValueSource(booleans = {false, true})
-    void tasksWaitInAFileForTheWorkerAndTheLogSaysSo(boolean isStrict, CapturedOutput log) {
-        List<String> settings =
-                List.of("--inlay.state.path=" + home.resolve("state.db"), "--inlay.contract.strict=" + isStrict);
+    @Test
+    void tasksWaitInAFileForTheWorkerAndTheLogSaysSo(CapturedOutput log) {
+        List<String> settings = List.of("--inlay.state.path=" + home.resolve("state.db"));
         List<String> tasks;
         try (ConfigurableApplicationContext web = start(Application.class, settings)) {
             tasks = enqueueAll(web, TaskOptions.now());

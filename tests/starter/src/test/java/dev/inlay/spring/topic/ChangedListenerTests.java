@@ -123,7 +123,6 @@ class ChangedListenerTests {
                 version,
                 "books",
                 WebApplicationType.SERVLET,
-                "--inlay.contract.strict=true",
                 "--inlay.state.path=" + launcher.stateFile("books"),
                 "--inlay.components.queue.type=bindings.cron",
                 "--inlay.components.queue.metadata.schedule=@every 1000h");

@@ -45,7 +45,6 @@ import org.springframework.test.context.bean.override.mockito.MockitoBean;
         properties = {
             "spring.main.web-application-type=none",
             "inlay.workflows.queues.visas.concurrency=2",
-            "inlay.defaults=2",
             "inlay.workflows.retention=400"
         })
 class WorkflowBeanTests {

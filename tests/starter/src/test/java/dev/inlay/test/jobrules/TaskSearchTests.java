@@ -55,15 +55,24 @@ class TaskSearchTests {
     }
 
     @Test
-    void aMethodHasItsOwnRetention() {
+    void aTaskThatHasSucceededKeepsItsArgumentsOnlyIfItsMethodAsks() {
+        jobs.enqueue(Workshop.class, shop -> shop.make("secret password"));
+        jobs.enqueue(Workshop.class, shop -> shop.engrave("secret motto"));
+        time.advance(Duration.ofMinutes(1));
+
+        assertThat(jobs.search(TaskQuery.matching("secret")).tasks())
+                .extracting(TaskInfo::state, TaskInfo::arguments)
+                .containsExactly(tuple(TaskState.SUCCEEDED, "[\"secret motto\"]"));
+    }
+
+    @Test
+    void failedWorkIsKeptUnlessItsMethodHasARetention() {
         jobs.enqueue(Workshop.class, shop -> shop.pay(1));
         jobs.schedule("broken-1", JobOptions.after(Duration.ZERO));
 
-        time.advance(Duration.ofDays(6));
+        time.advance(Duration.ofDays(29));
         assertThat(failed()).containsOnlyKeys("Workshop.pay", "broken-*");
-        time.advance(Duration.ofDays(23));
-        assertThat(failed()).containsOnlyKeys("Workshop.pay");
         time.advance(Duration.ofDays(2));
-        assertThat(failed()).isEmpty();
+        assertThat(failed()).containsOnlyKeys("broken-*");
     }
 }

@@ -53,6 +53,11 @@ class Workshop {
         time.sleep(Duration.ofMinutes(1));
     }
 
+    @Durable(keepArguments = true)
+    void engrave(String text) {
+        note(text);
+    }
+
     @Durable
     void dry() throws InterruptedException {
         time.sleep(Duration.ofHours(2));

@@ -78,7 +78,7 @@ class ContractFileTests {
         assertThatThrownBy(this::check).isInstanceOf(AssertionError.class).hasMessageContaining("""
                         task Mails.deliver
                           change: the field 'letters[].recipient' is gone, and the code has 'to' instead
-                          harm:   stored work would run without its value, so with inlay.defaults=3 it waits
+                          harm:   stored work would run without its value, so it waits
                           cure:   if it was renamed, annotate the new field with @JsonAlias("recipient")""");
         assertThat(file).hasContent(earlier);
         earlier(DELIVER, "");

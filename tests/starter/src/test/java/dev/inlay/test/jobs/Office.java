@@ -47,8 +47,7 @@ class Office {
             properties = {
                 "spring.main.web-application-type=none",
                 "inlay.jobs.exclude=elsewhere*",
-                "inlay.jobs.workers=4",
-                "inlay.jobs.spring-cron=true"
+                "inlay.jobs.workers=4"
             })
     @interface OfficeTest {}
 

@@ -3,9 +3,6 @@ package dev.inlay.test.jobs;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 
-import ch.qos.logback.classic.Logger;
-import ch.qos.logback.classic.spi.ILoggingEvent;
-import ch.qos.logback.core.read.ListAppender;
 import dev.inlay.InlayRuntime;
 import dev.inlay.job.BlockingJobClient;
 import dev.inlay.job.JobClient;
@@ -14,8 +11,6 @@ import dev.inlay.job.TaskFailure;
 import dev.inlay.job.TaskOptions;
 import dev.inlay.job.TaskQuery;
 import dev.inlay.job.TaskState;
-import dev.inlay.job.internal.run.JobRegistry;
-import dev.inlay.job.internal.run.OwnKeys;
 import dev.inlay.job.internal.trigger.TaskNames;
 import dev.inlay.scheduler.FailedTriggers;
 import dev.inlay.test.TestTime;
@@ -30,7 +25,6 @@ import java.util.concurrent.TimeoutException;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
-import org.slf4j.LoggerFactory;
 import org.springframework.beans.factory.annotation.Autowired;
 
 /** Concurrency keys, duplicates and the call after the last attempt, in virtual time. */
@@ -89,25 +83,11 @@ class TaskKeyTests {
     }
 
     @Test
-    void aTaskFollowsItselfOrTheLogSaysWhyNot(@Autowired InlayRuntime runtime) {
-        OwnKeys ownKeys = runtime.client(JobRegistry.class).tasks().ownKeys();
-        ListAppender<ILoggingEvent> log = new ListAppender<>();
-        log.start();
-        Logger logger = (Logger) LoggerFactory.getLogger(OwnKeys.class);
-        logger.addAppender(log);
-        try {
-            jobs.enqueue(Ledger.class, it -> it.poll(1), NOW.withKey("payment"));
-            time.advance(Duration.ofMinutes(5));
-            ownKeys.setFollowed(true);
-            jobs.enqueue(Ledger.class, it -> it.poll(1), NOW.withKey("payment"));
-            time.advance(Duration.ofMinutes(5));
-        } finally {
-            ownKeys.setFollowed(false);
-            logger.detachAppender(log);
-        }
+    void aTaskFollowsItself() {
+        jobs.enqueue(Ledger.class, it -> it.poll(1), NOW.withKey("payment"));
+        time.advance(Duration.ofMinutes(5));
 
-        assertThat(calls.of("poll")).containsExactly(0L, 300L, 360L, 420L);
-        assertThat(log.list).singleElement().asString().contains("'Ledger.poll'", "RUN_AGAIN");
+        assertThat(calls.of("poll")).containsExactly(0L, 60L, 120L);
     }
 
     @Test

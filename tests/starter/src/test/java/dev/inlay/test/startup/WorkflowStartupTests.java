@@ -252,21 +252,14 @@ class WorkflowStartupTests {
     }
 
     @Test
-    @ExtendWith(OutputCaptureExtension.class)
-    void codeThatCannotWorkIsAWarningAndStopsTheStartWithTheNewDefaults(CapturedOutput log) {
+    void codeThatCannotWorkStopsTheStart() {
         String annotation = "@Min on a parameter of its method run";
         String block = "the catch of IOException";
         String type = "its method upload has the type java.lang.Runnable";
 
         application(Ineffective.class, Uploads.class)
-                .run(context -> assertThat(context).hasNotFailed());
-        assertThat(log.getAll()).contains(annotation, block, type);
-
-        application(Ineffective.class, Uploads.class)
-                .withPropertyValues("inlay.defaults=2")
                 .run(context -> assertThat(context).getFailure().hasMessageContainingAll(annotation, block));
         application(Uploads.class)
-                .withPropertyValues("inlay.defaults=2")
                 .run(context -> assertThat(context).getFailure().hasMessageContaining(type));
     }
 }

@@ -31,7 +31,6 @@ import org.springframework.context.annotation.Import;
 @InlayTest(
         properties = {
             "spring.main.web-application-type=none",
-            "inlay.defaults=2",
             "spring.jackson.date-format=yyyy-MM-dd HH:mm",
             "inlay.workflows.queues.stays.rate=100/s"
         })

@@ -89,14 +89,10 @@ final class BindingMethod implements BindingRegistry.Handler {
         return contracts
                 .whenCurrent(List.of())
                 .then(Mono.<Void>fromRunnable(() -> reader.checkKnownFieldsNow(data)))
-                .onErrorMap(NotUnderstoodException.class, misfit -> {
-                    if (misfit.isUnderstoodByPeer()) {
-                        return new HandBackException(ErrorMessages.of(misfit));
-                    }
-                    return contracts.isStrict()
-                            ? misfit
-                            : new UndeliverableException(misfit.reason() + " (cure: " + misfit.cure() + ")");
-                });
+                .onErrorMap(
+                        NotUnderstoodException.class,
+                        misfit ->
+                                misfit.isUnderstoodByPeer() ? new HandBackException(ErrorMessages.of(misfit)) : misfit);
     }
 
     private @Nullable Object read(byte[] data) {

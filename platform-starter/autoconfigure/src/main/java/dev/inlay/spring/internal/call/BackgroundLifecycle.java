@@ -9,7 +9,6 @@ import dev.inlay.spring.internal.LateLookup;
 import dev.inlay.spring.lifecycle.LifecyclePhases;
 import dev.inlay.time.internal.CallerContext;
 import io.micrometer.tracing.Tracer;
-import java.util.Objects;
 import java.util.concurrent.CountDownLatch;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -73,9 +72,8 @@ public final class BackgroundLifecycle
 
     @Override
     public void onApplicationEvent(ApplicationReadyEvent event) {
-        BackgroundMethods known = methods;
         Environment environment = context.getEnvironment();
-        if (known == null
+        if (methods == null
                 || !context.equals(event.getApplicationContext())
                 || environment.containsProperty("local.server.port")
                 || event.getSpringApplication().isKeepAlive()) {
@@ -85,15 +83,10 @@ public final class BackgroundLifecycle
             // It has no background work to stay for.
             return;
         }
-        Boolean chosen = properties.background().keepAlive();
-        if (Objects.requireNonNullElse(chosen, known.hasNewApi())) {
+        if (properties.background().keepAlive()) {
             Thread thread = new Thread(this::awaitClose, "inlay-keep-alive");
             thread.setDaemon(false);
             thread.start();
-        } else if (chosen == null && !properties.isolated()) {
-            LOG.warn(
-                    "The application has background work but no web server, so it ends now unless another thread keeps it running"
-                            + " (cure: set inlay.defaults=2 or spring.main.keep-alive=true; if it is meant to end, inlay.background.keep-alive=false)");
         }
     }
 

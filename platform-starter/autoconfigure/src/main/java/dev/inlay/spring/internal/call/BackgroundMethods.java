@@ -20,19 +20,14 @@ import dev.inlay.time.internal.CallerContext;
 import dev.inlay.workflow.internal.LazyWorkflows;
 import dev.inlay.workflow.internal.typed.activity.SideStore;
 import java.lang.reflect.Method;
-import java.util.Objects;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 import org.springframework.beans.factory.BeanFactory;
 import org.springframework.context.ApplicationContext;
 import org.springframework.util.ClassUtils;
 
 /** Creates the background methods of an application, with what they share. Only for the thread that starts the application. */
 public final class BackgroundMethods {
-
-    private static final Logger LOG = LoggerFactory.getLogger(BackgroundMethods.class);
 
     private final BackgroundProperties settings;
     private final boolean hasVirtualThreads;
@@ -42,12 +37,10 @@ public final class BackgroundMethods {
     private final RunSupervisor supervisor;
     private final StoredContext stored;
     private final @Nullable ConnectionShares connections;
-    private volatile boolean hasNewApi;
 
-    /** The kinds of methods that differ in their limits or defaults. */
+    /** The kinds of methods that differ in their limits or their transactions. */
     public enum Kind {
         JOB,
-        /** Has the latest defaults, whatever {@code inlay.defaults} says. */
         DURABLE_JOB,
         TRANSACTIONAL_ACTIVITY,
         OTHER
@@ -81,55 +74,34 @@ public final class BackgroundMethods {
     }
 
     /**
-     * Reports a method that a proxy cannot intercept.
+     * Refuses a method that a proxy cannot intercept.
      *
      * @param exposed the class of the object that is called
      * @param refusal creates the exception for a problem
      */
-    public void check(Class<?> exposed, Method method, Kind kind, Function<String, RuntimeException> refusal) {
+    public void check(Class<?> exposed, Method method, Function<String, RuntimeException> refusal) {
         String problem = ProxyCheck.problem(exposed, method);
         if (problem != null) {
-            if (Objects.requireNonNullElse(settings.strict(), kind == Kind.DURABLE_JOB)) {
-                throw refusal.apply(problem);
-            }
-            LOG.warn("The method {}.{} {}", method.getDeclaringClass().getSimpleName(), method.getName(), problem);
+            throw refusal.apply(problem);
         }
     }
 
     /** @param bean null if it does not exist yet */
     public BackgroundMethod create(Class<?> beanClass, Method method, @Nullable Object bean, Kind kind) {
-        boolean isNewApi = kind == Kind.DURABLE_JOB;
-        boolean isExactlyOnce = kind == Kind.TRANSACTIONAL_ACTIVITY;
-        if (isNewApi) {
-            hasNewApi = true;
-        }
-        ProxyAdvice advice =
-                new ProxyAdvice(beanClass, method, isNewApi || Boolean.TRUE.equals(settings.springAdvice()), isNewApi);
-        String harm = settings.springAdvice() == null ? advice.harm(bean, isExactlyOnce) : null;
-        if (harm != null) {
-            LOG.warn(
-                    "The method {}.{} {} (cure: set inlay.defaults=2 or inlay.background.spring-advice=true; to keep this behaviour, set that property to false)",
-                    method.getDeclaringClass().getSimpleName(),
-                    method.getName(),
-                    harm);
-        }
+        ProxyAdvice advice = new ProxyAdvice(beanClass, method, kind == Kind.DURABLE_JOB);
         if (bean != null) {
-            advice.prepare(bean, isExactlyOnce);
+            advice.prepare(bean, kind == Kind.TRANSACTIONAL_ACTIVITY);
         }
         ReturnStyle style = BeanInvoker.styleOf(method);
         boolean isReactive = style.isReactive();
         boolean takesThread = !isReactive && !hasVirtualThreads && !advice.isAsync() && style != ReturnStyle.STAGE;
-        int original = takesThread ? MethodLimits.ORIGINAL : Integer.MAX_VALUE;
-        int concurrency =
-                Objects.requireNonNullElse(settings.concurrency(), isNewApi ? MethodLimits.RECOMMENDED : original);
         // A call in the queue of an executor needs no connection yet, and the tasks before it may wait for one.
         ConnectionShare share = connections == null || advice.isAsync() ? null : connections.of(beanClass, method);
         MethodLimits limits = new MethodLimits(
                 ClassUtils.getUserClass(beanClass).getSimpleName() + "." + method.getName(),
-                isReactive ? Integer.MAX_VALUE : concurrency,
+                isReactive ? Integer.MAX_VALUE : settings.concurrency(),
                 takesThread,
                 share,
-                isNewApi || isExactlyOnce || settings.concurrency() != null || settings.connections() != null,
                 kind == Kind.JOB || kind == Kind.DURABLE_JOB ? jobWorkers : null);
         return new BackgroundMethod(limits, advice, admission, stored, crashes, supervisor);
     }
@@ -140,10 +112,6 @@ public final class BackgroundMethods {
 
     RunSupervisor supervisor() {
         return supervisor;
-    }
-
-    boolean hasNewApi() {
-        return hasNewApi;
     }
 
     void close() {

@@ -5,7 +5,6 @@ import java.lang.reflect.AccessibleObject;
 import java.lang.reflect.Method;
 import java.lang.reflect.UndeclaredThrowableException;
 import java.util.concurrent.Callable;
-import java.util.stream.Stream;
 import org.aopalliance.intercept.MethodInterceptor;
 import org.aopalliance.intercept.MethodInvocation;
 import org.jspecify.annotations.Nullable;
@@ -14,7 +13,6 @@ import org.springframework.aop.PointcutAdvisor;
 import org.springframework.aop.framework.Advised;
 import org.springframework.aop.framework.AopProxyUtils;
 import org.springframework.aop.interceptor.AsyncExecutionInterceptor;
-import org.springframework.aop.interceptor.ExposeInvocationInterceptor;
 import org.springframework.aop.scope.ScopedObject;
 import org.springframework.aop.support.AopUtils;
 import org.springframework.aop.support.DefaultPointcutAdvisor;
@@ -40,8 +38,6 @@ final class ProxyAdvice implements MethodAdvice {
 
     private final Class<?> beanClass;
     private final Method method;
-    private final boolean followsSpring;
-    private final boolean hasAsync;
     private final boolean isAsync;
 
     /** Null until there is a bean. */
@@ -49,36 +45,13 @@ final class ProxyAdvice implements MethodAdvice {
 
     private record Addition(Method method, MethodAdvice.Around around) {}
 
-    /**
-     * @param followsSpring see {@code inlay.background.spring-advice}
-     * @param isDurable whether the transaction of the method may complete its job
-     */
-    ProxyAdvice(Class<?> beanClass, Method method, boolean followsSpring, boolean isDurable) {
+    /** @param isDurable whether the transaction of the method may complete its job */
+    ProxyAdvice(Class<?> beanClass, Method method, boolean isDurable) {
         this.reportsSuccess = isDurable ? null : Boolean.FALSE;
-        this.followsSpring = followsSpring;
         this.beanClass = beanClass;
         this.method = AopUtils.getMostSpecificMethod(method, beanClass);
-        this.hasAsync = AnnotatedElementUtils.hasAnnotation(this.method, Async.class)
+        this.isAsync = AnnotatedElementUtils.hasAnnotation(this.method, Async.class)
                 || AnnotatedElementUtils.hasAnnotation(beanClass, Async.class);
-        this.isAsync = hasAsync && (followsSpring || method.getReturnType() != void.class);
-    }
-
-    /** What goes wrong because the original default applies; null if nothing does. */
-    @Nullable String harm(@Nullable Object bean, boolean isExactlyOnce) {
-        if (hasAsync && !isAsync) {
-            return "has @Async and returns nothing, so its work counts as done at once, and its failure is lost";
-        }
-        return !followsSpring && isExactlyOnce && bean instanceof Advised proxy && hasAdviceBeforeTransaction(proxy)
-                ? "has advice that precedes its transaction in a direct call, but runs inside of it in an activity, too late to choose a tenant or to retry"
-                : null;
-    }
-
-    private boolean hasAdviceBeforeTransaction(Advised proxy) {
-        return Stream.of(proxy.getAdvisors())
-                .takeWhile(each -> !isForTransactions(each.getAdvice()))
-                .anyMatch(each -> !ExposeInvocationInterceptor.ADVISOR.equals(each)
-                        && each instanceof PointcutAdvisor advisor
-                        && advisor.getPointcut().getMethodMatcher().matches(method, beanClass));
     }
 
     static boolean isForTransactions(Object advice) {
@@ -90,7 +63,7 @@ final class ProxyAdvice implements MethodAdvice {
         if (isAsync) {
             hook(bean, AsyncHook.class, false);
         }
-        if ((isExactlyOnce && followsSpring) || (!(bean instanceof ScopedObject) && reportsSuccess(bean))) {
+        if (isExactlyOnce || (!(bean instanceof ScopedObject) && reportsSuccess(bean))) {
             hook(bean, TransactionHook.class, false);
         }
     }
@@ -117,7 +90,7 @@ final class ProxyAdvice implements MethodAdvice {
     @Override
     public @Nullable Object callWith(MethodAdvice.Around addition, Object bean, Callable<@Nullable Object> call)
             throws Exception {
-        if (!followsSpring || hook(bean, TransactionHook.class, false) == null) {
+        if (hook(bean, TransactionHook.class, false) == null) {
             return addition.apply(call);
         }
         ADDITION.set(new Addition(method, addition));

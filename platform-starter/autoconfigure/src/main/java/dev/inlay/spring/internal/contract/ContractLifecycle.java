@@ -2,7 +2,6 @@ package dev.inlay.spring.internal.contract;
 
 import dev.inlay.InlayRuntime;
 import dev.inlay.internal.contract.Contracts;
-import dev.inlay.spring.InlayProperties;
 import dev.inlay.spring.lifecycle.LifecyclePhases;
 import dev.inlay.time.TimeSource;
 import java.time.Duration;
@@ -30,9 +29,8 @@ public final class ContractLifecycle implements SmartLifecycle, ApplicationListe
     private final Sinks.Empty<Void> published = Sinks.empty();
     private volatile boolean running;
 
-    public ContractLifecycle(InlayRuntime runtime, InlayProperties properties) {
+    public ContractLifecycle(InlayRuntime runtime) {
         this.contracts = runtime.client(Contracts.class);
-        contracts.setStrict(Boolean.TRUE.equals(properties.contract().strict()));
     }
 
     @Override

@@ -1,7 +1,6 @@
 package dev.inlay.spring.internal.workflow;
 
 import dev.inlay.InlayRuntime;
-import dev.inlay.spring.InlayProperties;
 import dev.inlay.spring.autoconfigure.InlayAutoConfiguration;
 import dev.inlay.spring.internal.VirtualThreads;
 import dev.inlay.spring.internal.call.SpringAnnotations;
@@ -9,7 +8,6 @@ import dev.inlay.time.internal.DetachedThreads;
 import dev.inlay.workflow.WorkflowClient;
 import dev.inlay.workflow.internal.LazyWorkflows;
 import dev.inlay.workflow.internal.typed.BeanWorkflows;
-import dev.inlay.workflow.internal.typed.ExecutorSettings;
 import dev.inlay.workflow.internal.typed.ReplayMode;
 import dev.inlay.workflow.internal.typed.client.WorkflowOutbox;
 import java.util.concurrent.Executors;
@@ -20,7 +18,6 @@ import org.springframework.boot.autoconfigure.AutoConfiguration;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingBean;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnProperty;
 import org.springframework.context.annotation.Bean;
-import org.springframework.context.annotation.DependsOn;
 import org.springframework.context.annotation.Import;
 import org.springframework.context.annotation.Lazy;
 import org.springframework.core.env.Environment;
@@ -39,13 +36,10 @@ public class InlayWorkflowAutoConfiguration {
                 types.stream().<Class<?>>map(WorkflowType::type).toList(), beans, environment);
     }
 
-    /** The names of Kotlin's functions depend on whether the contract is strict. */
     @Bean
     @Lazy
-    @DependsOn("inlayContractLifecycle")
     BeanWorkflows inlayBeanWorkflows(
             InlayRuntime runtime,
-            InlayProperties properties,
             ConfigurableListableBeanFactory beans,
             Environment environment) {
         String name = "inlay-workflow";
@@ -55,10 +49,6 @@ public class InlayWorkflowAutoConfiguration {
                 VirtualThreads.areEnabled(environment)
                         ? VirtualThreads.executor(name)
                         : Executors.newCachedThreadPool(DetachedThreads.factory(name)),
-                Boolean.TRUE.equals(properties.workflows().strict()),
-                new ExecutorSettings(
-                        properties.workflows().exclusiveHandlers(),
-                        properties.workflows().strictRuns()),
                 beans.getBeanProvider(ReplayMode.class).getIfAvailable(() -> ReplayMode.ON_CACHE_MISS),
                 new SpringAnnotations(new EmbeddedValueResolver(beans)));
     }

@@ -1,6 +1,5 @@
 package dev.inlay.spring.internal.workflow;
 
-import dev.inlay.spring.InlayProperties;
 import dev.inlay.spring.internal.ClassFiles;
 import dev.inlay.workflow.Activities;
 import dev.inlay.workflow.InvalidWorkflowException;
@@ -112,16 +111,13 @@ final class WorkflowClassCheck extends ClassVisitor {
 
     /** Also reports the code that would be ignored. */
     static void checkAll(List<Class<?>> workflows, ListableBeanFactory beans) {
-        boolean isStrict = Boolean.TRUE.equals(
-                beans.getBean(InlayProperties.class).workflows().strict());
         IgnoredAnnotations annotations = new IgnoredAnnotations(beans);
         for (Class<?> type : workflows) {
             check(type);
             Findings.report(
                     type,
                     Stream.concat(annotations.of(type).stream(), DeadCatches.of(type).stream())
-                            .toList(),
-                    isStrict);
+                            .toList());
         }
     }
 

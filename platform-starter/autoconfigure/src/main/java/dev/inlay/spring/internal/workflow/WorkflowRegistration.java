@@ -100,7 +100,7 @@ final class WorkflowRegistration implements SmartInitializingSingleton, SmartLif
                                 .toList(),
                         queues(),
                         created,
-                        new StopPolicy(settings.interruptActivities(), settings.activityStopTimeout()),
+                        new StopPolicy(settings.activityStopTimeout()),
                         outbox);
     }
 
@@ -163,7 +163,6 @@ final class WorkflowRegistration implements SmartInitializingSingleton, SmartLif
             methods.check(
                     existing == null ? beanClass : existing.getClass(),
                     called,
-                    kind,
                     problem ->
                             new InvalidWorkflowException(beanClass, "its method " + method.getName() + " " + problem));
             return methods.create(beanClass, method, existing, kind);

@@ -94,7 +94,7 @@ public final class Attempt implements ActivityContext {
     /** Whether its workflow has stopped it so that the method will not begin. */
     boolean willBeSkipped() {
         StopSignal signal = stopSignal();
-        return signal != null && policy.skips(signal.reason());
+        return signal != null && signal.reason() != StopReason.STOP_REASON_NONE;
     }
 
     boolean isOver() {
@@ -165,13 +165,8 @@ public final class Attempt implements ActivityContext {
     }
 
     private void follow(StopReason reason) {
-        if (!policy.skips(reason) || run.skip(RunStop.cancellation(OpenCall.SKIPPED))) {
-            return;
-        }
-        if (policy.interrupts(reason)) {
+        if (reason != StopReason.STOP_REASON_NONE && !run.skip(RunStop.cancellation(OpenCall.SKIPPED))) {
             run.stop(RunStop.cancellation(OVER));
-        } else if (!isOver()) {
-            policy.outlivesCancellation(activity);
         }
     }
 

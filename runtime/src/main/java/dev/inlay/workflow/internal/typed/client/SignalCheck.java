@@ -6,7 +6,6 @@ import dev.inlay.workflow.internal.Workflows;
 import dev.inlay.workflow.internal.core.Refusal;
 import dev.inlay.workflow.internal.typed.declaration.Catalog;
 import dev.inlay.workflow.internal.typed.declaration.WorkflowClass;
-import dev.inlay.workflow.internal.typed.declaration.WorkflowContracts;
 import dev.inlay.workflow.internal.typed.executor.Messages;
 import java.util.List;
 import reactor.core.publisher.Mono;
@@ -17,9 +16,9 @@ import reactor.core.publisher.Mono;
  */
 public record SignalCheck(Catalog catalog) {
 
-    /** A later version may have dropped a signal on purpose, which an application without a strict contract can rely on. */
-    public static boolean mustArrive(MethodCall call, WorkflowClass receiver, WorkflowContracts contracts) {
-        return call.getVersion() > receiver.version() || (call.getVersion() > 0 && contracts.isStrict());
+    /** Only a sender with a workflow class names a version. */
+    public static boolean mustArrive(MethodCall call) {
+        return call.getVersion() > 0;
     }
 
     /** Reads the workflow only if one of its versions lacks the signal. */
@@ -48,6 +47,6 @@ public record SignalCheck(Catalog catalog) {
         MethodCall call = signal.getInlayCall();
         return call.getVersion() != receiver.version()
                 && receiver.handlerOfEvent(signal.getName()) == null
-                && mustArrive(call, receiver, catalog.contracts());
+                && mustArrive(call);
     }
 }

@@ -45,9 +45,8 @@ public record ActivityMethod(
     /**
      * By {@link Signature#keyOf}.
      *
-     * @param writesMangling whether new events get the names of Kotlin's functions as they are compiled
      */
-    static Map<String, ActivityMethod> allOf(Class<?> declaration, AnnotationReader reader, boolean writesMangling) {
+    static Map<String, ActivityMethod> allOf(Class<?> declaration, AnnotationReader reader) {
         Activities activities = Objects.requireNonNull(declaration.getAnnotation(Activities.class));
         Catalog.checkAllowsProxy(declaration);
         Map<String, ActivityMethod> all = new HashMap<>();
@@ -60,8 +59,7 @@ public record ActivityMethod(
                     declaration,
                     activities,
                     method,
-                    KotlinMethods.nameAmong(method, methods, String::equalsIgnoreCase),
-                    writesMangling);
+                    KotlinMethods.nameAmong(method, methods, String::equalsIgnoreCase));
             all.put(Signature.keyOf(method), of(declaration, activities, method, name, reader));
         }
         for (Method method : declaration.getDeclaredMethods()) {
@@ -82,7 +80,7 @@ public record ActivityMethod(
 
     /** For the activities of Inlay itself. */
     public static ActivityMethod named(Class<?> declaration, String method) {
-        return allOf(declaration, AnnotationReader.PLAIN, false).values().stream()
+        return allOf(declaration, AnnotationReader.PLAIN).values().stream()
                 .filter(each -> each.signature().method().getName().equals(method))
                 .findFirst()
                 .orElseThrow();
@@ -95,20 +93,16 @@ public record ActivityMethod(
     }
 
     private static StoredName nameOf(
-            Class<?> declaration, Activities activities, Method method, String inSource, boolean writesMangling) {
+            Class<?> declaration, Activities activities, Method method, String inSource) {
         Activity own = method.getAnnotation(Activity.class);
         List<String> former = new ArrayList<>(own == null ? List.of() : List.of(own.formerNames()));
         boolean isKotlin = KotlinMethods.isKotlin(method);
         if (own != null && !own.value().isEmpty()) {
-            return new StoredName(own.value(), own.value(), List.copyOf(former), isKotlin);
+            return new StoredName(own.value(), List.copyOf(former), isKotlin);
         }
         Stream.of(activities.formerNames()).forEach(prefix -> former.add(prefix + "." + inSource));
         String prefix = (activities.value().isEmpty() ? declaration.getSimpleName() : activities.value()) + ".";
-        return new StoredName(
-                prefix + (writesMangling ? method.getName() : inSource),
-                prefix + inSource,
-                List.copyOf(former),
-                isKotlin);
+        return new StoredName(prefix + inSource, List.copyOf(former), isKotlin);
     }
 
     /** An inherited annotation neither renames the activity nor stops the start: histories have the name, and the program runs without it. */
@@ -124,7 +118,7 @@ public record ActivityMethod(
         for (String inherited : ignored) {
             LOG.warn(
                     "The activity {} does not inherit the name '{}' (cure: remove that name, or put @Activity on the method of {})",
-                    name.written(),
+                    name.declared(),
                     inherited,
                     declaration.getSimpleName());
         }
@@ -138,7 +132,7 @@ public record ActivityMethod(
             }
             LOG.warn(
                     "The activity {} ignores the @Activity that it inherits, because {}",
-                    name.written(),
+                    name.declared(),
                     e.getMessage());
             return read(name, activities.appId(), signature, Defaults.annotation(), reader);
         }
@@ -178,7 +172,7 @@ public record ActivityMethod(
     }
 
     public String name() {
-        return storedName.written();
+        return storedName.declared();
     }
 
     /** With the settings of one call. */

@@ -7,11 +7,9 @@ import dev.inlay.workflow.InvalidWorkflowException;
 import dev.inlay.workflow.WorkflowContext;
 import dev.inlay.workflow.internal.core.QueueRoute;
 import dev.inlay.workflow.internal.core.Run;
-import dev.inlay.workflow.internal.typed.ExecutorSettings;
 import dev.inlay.workflow.internal.typed.Failures;
 import dev.inlay.workflow.internal.typed.client.Recorder;
 import dev.inlay.workflow.internal.typed.executor.Flow;
-import dev.inlay.workflow.internal.typed.executor.RunChecks;
 import java.lang.reflect.Constructor;
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Method;
@@ -33,10 +31,8 @@ public final class Catalog {
     private final Executor threads;
     private final AnnotationReader annotations;
     private final WorkflowContracts contracts;
-    private final ExecutorSettings settings;
     private final Recorder recorder = new Recorder(this, Integer.MAX_VALUE);
     private final Set<Object> waitingCode = ConcurrentHashMap.newKeySet();
-    private final Set<String> warnings = ConcurrentHashMap.newKeySet();
     private final Map<Class<?>, WorkflowClass> described = new ConcurrentHashMap<>();
     private final Map<Class<?>, Object> activityProxies = new ConcurrentHashMap<>();
 
@@ -56,9 +52,7 @@ public final class Catalog {
             Values codec,
             Executor threads,
             AnnotationReader annotations,
-            WorkflowContracts contracts,
-            ExecutorSettings settings) {
-        this.settings = settings;
+            WorkflowContracts contracts) {
         this.contracts = contracts;
         this.annotations = annotations;
         this.proxies = proxies;
@@ -115,8 +109,7 @@ public final class Catalog {
                         .filter(each -> !each.isSetter())
                         .flatMap(each -> SignatureCheck.problems(each, isLocal, isLocal ? codec : codec.plain()))
                         .sorted()
-                        .toList(),
-                codec.isStrict());
+                        .toList());
     }
 
     private void checkParameter(Class<?> workflow, Class<?> parameter) {
@@ -164,13 +157,13 @@ public final class Catalog {
     }
 
     public WorkflowClass describe(Class<?> type) {
-        return described.computeIfAbsent(type, absent -> new WorkflowClass(type, annotations, !contracts.isStrict()));
+        return described.computeIfAbsent(type, absent -> new WorkflowClass(type, annotations));
     }
 
     /** By {@link Signature#keyOf}. */
     public Map<String, ActivityMethod> activitiesOf(Class<?> declaration) {
         return activityMethods.computeIfAbsent(
-                declaration, absent -> ActivityMethod.allOf(declaration, annotations, !contracts.isStrict()));
+                declaration, absent -> ActivityMethod.allOf(declaration, annotations));
     }
 
     /** Null if the workflow has no queue. */
@@ -254,14 +247,5 @@ public final class Catalog {
 
     public Values codec() {
         return codec;
-    }
-
-    public ExecutorSettings settings() {
-        return settings;
-    }
-
-    /** Those that {@link RunChecks} has logged. They name only classes and fields, so the code limits their number. */
-    public Set<String> warnings() {
-        return warnings;
     }
 }

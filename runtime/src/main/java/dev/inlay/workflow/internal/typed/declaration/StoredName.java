@@ -7,24 +7,23 @@ import java.util.stream.Stream;
 /**
  * The name of a workflow, an activity, a signal or an update, with the other names under which histories may have it.
  *
- * @param written what new events get. It differs from the declared name only by Kotlin's mangling, which earlier releases expect
  * @param isKotlin whether a history may have any of the names with the mangling of another build
  */
-public record StoredName(String written, String declared, List<String> former, boolean isKotlin) {
+public record StoredName(String declared, List<String> former, boolean isKotlin) {
 
     static StoredName of(String name, List<String> former) {
-        return new StoredName(name, name, former, false);
+        return new StoredName(name, former, false);
     }
 
     /** Without repetitions. */
     List<String> all() {
-        return Stream.concat(Stream.of(written, declared), former.stream())
+        return Stream.concat(Stream.of(declared), former.stream())
                 .distinct()
                 .toList();
     }
 
     public boolean matches(String stored) {
-        return stored.equals(written) || stored.equals(declared) || former.contains(stored) || matchesMangled(stored);
+        return stored.equals(declared) || former.contains(stored) || matchesMangled(stored);
     }
 
     boolean matchesMangled(String stored) {
@@ -38,6 +37,6 @@ public record StoredName(String written, String declared, List<String> former, b
 
     /** The name that a step must have: that in the history if it means the same. */
     public String replaying(String recorded) {
-        return matches(recorded) ? recorded : written;
+        return matches(recorded) ? recorded : declared;
     }
 }

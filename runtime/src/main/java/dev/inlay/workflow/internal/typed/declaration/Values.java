@@ -56,34 +56,27 @@ public final class Values implements JsonCodec {
     private final JsonCodec extended;
     private final JsonCodec ofFacts = new OfFacts();
     private final String appId;
-    private final boolean isStrict;
     private final Set<Type> reported = ConcurrentHashMap.newKeySet();
 
     // Both are found on first use, to keep them out of the start. Two threads may each do that.
     private volatile @Nullable JsonCodec neutral;
     private volatile @Nullable Boolean keepsScalars;
 
-    /** @param isStrict whether an argument that does not arrive as it was sent is refused; otherwise its type is logged once */
-    public Values(JsonCodec application, String appId, boolean isStrict) {
+    public Values(JsonCodec application, String appId) {
         this.plain = CodecVariants.of(application, Variant.PLAIN);
         this.exact = CodecVariants.of(application, Variant.EXACT);
         this.extended = CodecVariants.of(application, Variant.EXTENDED);
         this.appId = appId;
-        this.isStrict = isStrict;
     }
 
-    /** Refuses a value that would not arrive as it was sent. */
-    public static JsonCodec strict(JsonCodec application) {
-        return new Values(application, "", true);
+    /** For the arguments of tasks, which go to no other application. */
+    public static JsonCodec ofTasks(JsonCodec application) {
+        return new Values(application, "");
     }
 
     /** Whether all variants read the type alike. */
     public static boolean isScalar(Type type) {
         return SCALARS.contains(type);
-    }
-
-    public boolean isStrict() {
-        return isStrict;
     }
 
     public boolean isOwn(String receiver) {
@@ -122,7 +115,7 @@ public final class Values implements JsonCodec {
             return plain.encode(value, type);
         }
         // Earlier releases have accepted each scalar, and must still be able to read it.
-        boolean mustArrive = isStrict && !isSimple;
+        boolean mustArrive = !isSimple;
         Draft best = best(value, type, use, mustArrive);
         if (best.loss() != null) {
             report(type, best.loss(), mustArrive && use == Use.ARGUMENT);
@@ -147,7 +140,7 @@ public final class Values implements JsonCodec {
             return marked;
         }
         Draft draft = new Draft(json, loss(value, json, type, exact));
-        if (draft.loss() != null && (use != Use.OUTPUT || isStrict || !draft.isReadable())) {
+        if (draft.loss() != null) {
             draft = withAdditions(value, type, draft);
         }
         if (draft.loss() == null || use == Use.OUTPUT || (draft.isReadable() && !mustArrive)) {
@@ -225,14 +218,10 @@ public final class Values implements JsonCodec {
         String problem = type.getTypeName() + loss
                 + " (cure: use records and java.time, and declare the exact types instead of Object or a superclass; mark a field that need not arrive with @JsonIgnore)";
         if (refuses) {
-            throw new CodecException(problem, new IllegalArgumentException("inlay.workflows.strict refuses the value"));
+            throw new CodecException(problem, new IllegalArgumentException("the value would not arrive as it was sent"));
         } else if (reported.add(type)) {
             LoggerFactory.getLogger("dapr.runtime.wfengine")
-                    .warn(
-                            isStrict
-                                    ? "A value of a workflow or task is stored, but does not arrive as it was sent: {}"
-                                    : "A value of a workflow does not arrive as it was sent, which inlay.workflows.strict=true prevents for arguments: {}",
-                            problem);
+                    .warn("A value of a workflow or task is stored, but does not arrive as it was sent: {}", problem);
         }
     }
 

@@ -37,7 +37,7 @@ public final class WorkflowClass {
             Class<? extends Annotation> kind, StoredName storedName, Signature signature, boolean isConcurrent) {
 
         public String name() {
-            return storedName.written();
+            return storedName.declared();
         }
     }
 
@@ -51,11 +51,8 @@ public final class WorkflowClass {
     /** Dapr's SDKs ignore the case of an event's name. */
     private final NameTable<Handler> byEvent = new NameTable<>(new TreeMap<>(String.CASE_INSENSITIVE_ORDER));
 
-    /**
-     * @param writesMangling whether new events get the names of Kotlin's functions as they are compiled
-     * @throws InvalidWorkflowException if it cannot be used
-     */
-    WorkflowClass(Class<?> type, AnnotationReader reader, boolean writesMangling) {
+    /** @throws InvalidWorkflowException if it cannot be used */
+    WorkflowClass(Class<?> type, AnnotationReader reader) {
         Workflow found = type.getAnnotation(Workflow.class);
         if (found == null) {
             throw new InvalidWorkflowException(type, "it lacks the annotation @Workflow");
@@ -83,7 +80,7 @@ public final class WorkflowClass {
                 if (method.isAnnotationPresent(kind) && !byKey.containsKey(Signature.keyOf(method))) {
                     add(new Handler(
                             kind,
-                            nameOf(method, events, writesMangling),
+                            nameOf(method, events),
                             Signature.of(type, method),
                             isConcurrent(method)));
                 }
@@ -112,7 +109,7 @@ public final class WorkflowClass {
         return (signal != null && signal.concurrent()) || (update != null && update.concurrent());
     }
 
-    private static StoredName nameOf(Method method, List<Method> events, boolean writesMangling) {
+    private static StoredName nameOf(Method method, List<Method> events) {
         Signal signal = method.getAnnotation(Signal.class);
         Update update = method.getAnnotation(Update.class);
         String given = signal != null ? signal.value() : update != null ? update.value() : "";
@@ -120,11 +117,7 @@ public final class WorkflowClass {
                 ? List.of(signal.formerNames())
                 : update != null ? List.of(update.formerNames()) : List.of();
         String declared = given.isEmpty() ? KotlinMethods.nameAmong(method, events, String::equalsIgnoreCase) : given;
-        return new StoredName(
-                given.isEmpty() && writesMangling ? method.getName() : declared,
-                declared,
-                former,
-                KotlinMethods.isKotlin(method));
+        return new StoredName(declared, former, KotlinMethods.isKotlin(method));
     }
 
     /** One of its names that is reserved, or that another method has; null if there is none. */
@@ -168,7 +161,7 @@ public final class WorkflowClass {
     }
 
     public String name() {
-        return storedName.written();
+        return storedName.declared();
     }
 
     public StoredName storedName() {

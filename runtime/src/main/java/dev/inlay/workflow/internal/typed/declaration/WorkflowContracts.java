@@ -14,19 +14,13 @@ import java.util.HashMap;
 import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
-import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Stream;
-import org.slf4j.LoggerFactory;
 
 /**
  * Declares workflows and activities in the application's contract, and has their readers. Version 1 of a workflow is the entry {@code Order}, and
  * version 2 {@code Order@2}, since both can be deployed together. Their signals are {@code Order.approve} and {@code Order@2.approve}. Thread-safe.
  */
 public final class WorkflowContracts {
-
-    /** The names of exceptions come from histories. */
-    private static final int MAX_WARNINGS = 200;
 
     private record ValueKey(WorkflowClass workflow, Class<?> type) {}
 
@@ -43,27 +37,11 @@ public final class WorkflowContracts {
 
     private final Contracts contracts;
     private final JsonCodec codec;
-    private final Set<String> warnings = ConcurrentHashMap.newKeySet();
     private volatile Readers readers = new Readers();
 
     public WorkflowContracts(Contracts contracts, JsonCodec codec) {
         this.contracts = contracts;
         this.codec = codec;
-    }
-
-    public boolean isStrict() {
-        return contracts.isStrict();
-    }
-
-    /** For what stalls a workflow only if the contract is strict. */
-    public void warnOnce(WorkflowClass workflow, String problem) {
-        if (warnings.size() < MAX_WARNINGS && warnings.add(workflow.name() + problem)) {
-            LoggerFactory.getLogger("dapr.runtime.wfengine")
-                    .warn(
-                            "A workflow '{}' may take the wrong branch: {}. With inlay.defaults=3 or inlay.contract.strict=true, it would stall",
-                            workflow.name(),
-                            problem);
-        }
     }
 
     /** @param activities those that have beans */

@@ -103,7 +103,7 @@ final class Branches {
         this.waitingCode = waitingCode;
         this.checks = checks;
         this.receiver = receiver;
-        this.exclusion = new HandlerExclusion(version, checks);
+        this.exclusion = new HandlerExclusion(version);
     }
 
     void setWorkflow(Object created) {
@@ -159,7 +159,7 @@ final class Branches {
         checkLocks();
         running.add(branch);
         Objects.requireNonNull(branch.parent).children.add(branch);
-        // A replay can hold a lock from before that setting, which would block another thread.
+        // A replay can hold a lock that no check has refused, which would block another thread.
         boolean isIsolated =
                 version.startsThreadForEachBranch() && (workflow == null || HeldLocks.of(workflow) == null);
         if (isIsolated || waitingCode.contains(branch.code)) {

@@ -3,7 +3,6 @@ package dev.inlay.workflow.internal.typed.executor;
 import dev.inlay.codec.CodecException;
 import dev.inlay.internal.call.ReturnStyle;
 import dev.inlay.workflow.internal.core.Run;
-import dev.inlay.workflow.internal.typed.ExecutorSettings;
 import dev.inlay.workflow.internal.typed.bytecode.CallStack;
 import dev.inlay.workflow.internal.typed.bytecode.ResultUse;
 import dev.inlay.workflow.internal.typed.declaration.InheritedType;
@@ -31,21 +30,19 @@ public final class ExecutorVersion {
 
     private final boolean isFirst;
     private final boolean isThird;
-    private final ExecutorSettings settings;
     private final Journal journal;
     private final Abort abort;
     private final Set<String> requirements;
 
-    /** The settings that the run has once done without, by their requirements. */
+    /** The rules that the run has once done without, by their requirements. */
     private final Set<String> declined = new HashSet<>(0);
 
     private boolean hasExcludedHandlers;
 
-    ExecutorVersion(Recording recording, ExecutorSettings settings, Journal journal, Abort abort) {
+    ExecutorVersion(Recording recording, Journal journal, Abort abort) {
         this.isFirst = recording.executor == 1;
         this.isThird = recording.executor >= 3;
         this.requirements = recording.requirements;
-        this.settings = settings;
         this.journal = journal;
         this.abort = abort;
     }
@@ -57,7 +54,7 @@ public final class ExecutorVersion {
 
     /** For a handler that has to wait for another one, if so. */
     boolean excludesHandlers() {
-        hasExcludedHandlers = follows(REQUIREMENT + "3_exclusive_handlers", settings.excludesHandlers());
+        hasExcludedHandlers = follows(REQUIREMENT + "3_exclusive_handlers");
         return hasExcludedHandlers;
     }
 
@@ -66,16 +63,16 @@ public final class ExecutorVersion {
         return hasExcludedHandlers;
     }
 
-    /** For a place where {@code inlay.workflows.strict-runs} changes the steps. */
+    /** For a place where a run without the marker of strict runs has taken other steps. */
     boolean isStrict() {
-        return follows(REQUIREMENT + "3_strict_runs", settings.isStrict());
+        return follows(REQUIREMENT + "3_strict_runs");
     }
 
-    /** The first place where a setting matters decides for the whole run, so that the setting can be changed. */
-    private boolean follows(String requirement, boolean isSet) {
+    /** The first place where a rule matters decides for the whole run. A history that has passed that place without the marker keeps its steps. */
+    private boolean follows(String requirement) {
         if (requirements.contains(requirement)) {
             return true;
-        } else if (!isThird || !isSet || journal.isReplaying() || declined.contains(requirement)) {
+        } else if (!isThird || journal.isReplaying() || declined.contains(requirement)) {
             declined.add(requirement);
             return false;
         }
@@ -86,7 +83,7 @@ public final class ExecutorVersion {
 
     /** Otherwise a branch that never waits runs on the thread of its parent, and sees its thread-locals and locks. */
     boolean startsThreadForEachBranch() {
-        return isThird && settings.isStrict();
+        return isThird;
     }
 
     /** Version 1 gives each call in a function a placeholder, whatever the function does with it. */

@@ -9,12 +9,10 @@ import org.jspecify.annotations.Nullable;
 final class HandlerExclusion {
 
     private final ExecutorVersion version;
-    private final RunChecks checks;
     private @Nullable Branch holder;
 
-    HandlerExclusion(ExecutorVersion version, RunChecks checks) {
+    HandlerExclusion(ExecutorVersion version) {
         this.version = version;
-        this.checks = checks;
     }
 
     /** The branch begins or goes on. */
@@ -34,14 +32,7 @@ final class HandlerExclusion {
     /** For a handler that would begin or go on otherwise. */
     boolean blocksOthers() {
         Branch current = holder;
-        if (current == null || current.hasEnded || current.awaitsCondition) {
-            return false;
-        } else if (version.excludesHandlers()) {
-            return true;
-        } else if (awaitsOwnCall(current)) {
-            checks.handlersOverlap();
-        }
-        return false;
+        return current != null && !current.hasEnded && !current.awaitsCondition && version.excludesHandlers();
     }
 
     /** When no branch can go on. Earlier, the holder may be between a result and its use. Returns whether this has released the monitor. */

@@ -81,14 +81,14 @@ public final class Interpreter implements AutoCloseable, Branches.Receiver {
         this.type = VersionChoice.of(catalog, run, recording.version);
         this.runReader = catalog.readerOf(type, type.runHandler());
         this.journal = new Journal(recording, abort);
-        ExecutorVersion version = new ExecutorVersion(recording, catalog.settings(), journal, abort);
-        RunChecks checks = new RunChecks(type, catalog.settings(), catalog.warnings(), journal, abort);
+        ExecutorVersion version = new ExecutorVersion(recording, journal, abort);
+        RunChecks checks = new RunChecks(type, journal, abort);
         this.codec = new RunCodec(catalog.codec(), version);
         this.lastSignals = new LastSignals(journal, recording, version, abort);
         this.dispatcher = new Dispatcher(journal, abort, lastSignals, this::awaitEvents);
         this.branches =
                 new Branches(dispatcher, abort, version, this::onNewThread, catalog.waitingCode(), checks, this);
-        this.failures = new FailureAnswers(type, recording, journal, abort, catalog.contracts());
+        this.failures = new FailureAnswers(type, recording, journal, abort);
         this.tasks = new Tasks(run, journal, dispatcher, branches, version, failures);
         this.cancellation = new Cancellation(run, journal, dispatcher, branches, version);
         this.runEnd = new RunEnd(run, journal, branches, cancellation, version);

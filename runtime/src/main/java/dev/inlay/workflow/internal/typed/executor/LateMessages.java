@@ -41,7 +41,8 @@ final class LateMessages {
         boolean isForbidden = cancellation.forbidsWork();
         boolean isProtected =
                 isSignal && parts.version().isThird() && !isOvertaken && (isForbidden || cancellation.isEnding());
-        boolean isUnread = hasRunMethodReturned && !cancellation.isEnding() && !mayBeRead();
+        // Only code that awaits a condition could still see a changed field.
+        boolean isUnread = hasRunMethodReturned && !cancellation.isEnding() && !branches.awaitsCondition();
         long changes = parts.dispatcher().changes();
 
         Branch branch = new Branch(Branch.Kind.HANDLER, branches.root, handler, isProtected);
@@ -55,18 +56,11 @@ final class LateMessages {
 
         boolean hasSteps = parts.dispatcher().changes() != changes;
         boolean isInVain = isUnread && !hasSteps && !parts.journal().isReplaying();
-        // Released code may signal a field that only a query reads, and a child whose signal is refused fails.
-        boolean isRefused = isSignal && isInVain && parts.checks().refusesUnreadSignal();
+        boolean isRefused = isSignal && isInVain;
         if (isRefused || (isProtected && isForbidden && cancellation.wouldStop(branch))) {
             refuseIfPossible(message);
         }
         return isSignal || !isInVain;
-    }
-
-    /** Whether any code is left that could see a changed field. Released code may rely on a task that reads it after an activity. */
-    private boolean mayBeRead() {
-        Branches branches = parts.branches();
-        return parts.checks().settings().isStrict() ? branches.awaitsCondition() : branches.threads() > 0;
     }
 
     /** Returns only if the signal is acknowledged. */

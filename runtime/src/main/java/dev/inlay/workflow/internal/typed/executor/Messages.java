@@ -169,7 +169,7 @@ public final class Messages {
         MethodCall call = event.getInlayCall();
         if (isForThisVersion(event)) {
             throw abort.mismatch(text);
-        } else if (call.getUpdateId().isEmpty() && SignalCheck.mustArrive(call, type, contracts)) {
+        } else if (call.getUpdateId().isEmpty() && SignalCheck.mustArrive(call)) {
             throw abort.raise(new StuckException(
                     StuckReason.MISMATCH,
                     "it runs version " + type.version() + ", but was sent a signal of version " + call.getVersion()

@@ -42,7 +42,7 @@ public final class RunCodec implements JsonCodec {
             return values.isOwn(run.start().getParentInstance().getAppID()) ? forResult() : values.plain();
         }
         boolean isStartedByClass = run.start().getInlayNotes().hasRunCall();
-        return new RunCodec(values, version, values.isStrict() && isStartedByClass ? Use.FACT : Use.OUTPUT);
+        return new RunCodec(values, version, isStartedByClass ? Use.FACT : Use.OUTPUT);
     }
 
     @Override
@@ -52,7 +52,7 @@ public final class RunCodec implements JsonCodec {
 
     @Override
     public byte[] encode(@Nullable Object value, Type type) {
-        if (values.isStrict() && !version.readsNeutralForm()) {
+        if (!version.readsNeutralForm()) {
             return values.encode(value, type, Use.OUTPUT);
         }
         return values.encode(value, type, use == Use.ARGUMENT && !version.mayRefuseValues() ? Use.FACT : use);

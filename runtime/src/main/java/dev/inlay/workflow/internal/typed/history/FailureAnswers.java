@@ -8,7 +8,6 @@ import dev.inlay.workflow.internal.core.StuckException;
 import dev.inlay.workflow.internal.core.StuckReason;
 import dev.inlay.workflow.internal.typed.Failures;
 import dev.inlay.workflow.internal.typed.declaration.WorkflowClass;
-import dev.inlay.workflow.internal.typed.declaration.WorkflowContracts;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.HashMap;
@@ -49,7 +48,6 @@ public final class FailureAnswers {
     private final Recording recording;
     private final Journal journal;
     private final Abort abort;
-    private final WorkflowContracts contracts;
     private final Map<Integer, Received> byCall = new HashMap<>();
 
     /** Code may wrap a failure in another one with the same type, so a test finds its call by the type. */
@@ -57,13 +55,11 @@ public final class FailureAnswers {
 
     private final Deque<Received> withOrphans = new ArrayDeque<>(0);
 
-    public FailureAnswers(
-            WorkflowClass workflow, Recording recording, Journal journal, Abort abort, WorkflowContracts contracts) {
+    public FailureAnswers(WorkflowClass workflow, Recording recording, Journal journal, Abort abort) {
         this.workflow = workflow;
         this.recording = recording;
         this.journal = journal;
         this.abort = abort;
-        this.contracts = contracts;
     }
 
     /**
@@ -150,10 +146,7 @@ public final class FailureAnswers {
         String problem = "the history has a failure of the class " + type
                 + ", which this code lacks, so WorkflowFailure.is cannot answer (cure: until the workflow has ended, keep an"
                 + " exception class with that name; after a rename, let it extend the renamed class)";
-        if (contracts.isStrict()) {
-            throw abort.raise(new StuckException(StuckReason.MISMATCH, problem));
-        }
-        contracts.warnOnce(workflow, problem);
+        throw abort.raise(new StuckException(StuckReason.MISMATCH, problem));
     }
 
     /** Of the failure that ends the run. If that passes on the failure of a call, the parent learns what this run has learnt. */

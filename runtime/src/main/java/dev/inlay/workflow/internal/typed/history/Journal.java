@@ -102,7 +102,7 @@ public final class Journal {
 
     /** The name for the next activity: the one that the history has, if that means the same. */
     public String nameOfActivity(StoredName name) {
-        return isDecided() ? name.replaying(activityOf(nextRecorded())) : name.written();
+        return isDecided() ? name.replaying(activityOf(nextRecorded())) : name.declared();
     }
 
     /** The same for a child. */
@@ -110,7 +110,7 @@ public final class Journal {
         return isDecided()
                 ? name.replaying(
                         nextRecorded().getChildWorkflowInstanceCreated().getName())
-                : name.written();
+                : name.declared();
     }
 
     /** Begins a task, and returns its id. */

@@ -10,7 +10,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 class StoredNameTests {
 
-    private static final StoredName INNER = new StoredName("Work.inner$shop", "Work.inner", List.of("Work.old"), true);
+    private static final StoredName INNER = new StoredName("Work.inner", List.of("Work.old"), true);
 
     @ParameterizedTest
     @CsvSource({
@@ -26,7 +26,7 @@ class StoredNameTests {
     })
     void aFunctionOfKotlinAnswersToTheManglingOfAnyBuild(String stored, boolean matches) {
         assertThat(INNER.matches(stored)).isEqualTo(matches);
-        assertThat(INNER.replaying(stored)).isEqualTo(matches ? stored : "Work.inner$shop");
+        assertThat(INNER.replaying(stored)).isEqualTo(matches ? stored : "Work.inner");
     }
 
     @Test

@@ -20,7 +20,6 @@ import dev.inlay.workflow.internal.core.Commit;
 import dev.inlay.workflow.internal.core.Events;
 import dev.inlay.workflow.internal.core.Instance;
 import dev.inlay.workflow.internal.core.Step;
-import dev.inlay.workflow.internal.typed.ExecutorSettings;
 import dev.inlay.workflow.internal.typed.declaration.Catalog;
 import dev.inlay.workflow.internal.typed.declaration.Proxies;
 import dev.inlay.workflow.internal.typed.declaration.Values;
@@ -73,14 +72,14 @@ class GeneratedProgramTests {
     }
 
     @ParameterizedTest
-    @CsvSource({"false, true, false", "true, true, false", "true, false, false", "false, true, true"})
-    void aProgramDoesWhatTheModelDoes(boolean replaysEachStep, boolean hasTailCalls, boolean isStrict) {
+    @CsvSource({"false, true", "true, true", "true, false"})
+    void aProgramDoesWhatTheModelDoes(boolean replaysEachStep, boolean hasTailCalls) {
         Random random = new Random(60);
         int cancelled = 0;
         for (int i = 0; i < PROGRAMS; i++) {
             long seed = random.nextLong();
             Cancel cancel = new Cancel(1 + 2 * random.nextInt(i % 4 == 0 ? 40 : 8), random.nextBoolean());
-            Driver driver = new Driver(replaysEachStep, hasTailCalls, isStrict);
+            Driver driver = new Driver(replaysEachStep, hasTailCalls);
 
             Result result = driver.run(seed, cancel);
 
@@ -109,14 +108,13 @@ class GeneratedProgramTests {
         private final NavigableMap<Integer, List<HistoryEvent>> due = new TreeMap<>();
         private final List<String> effects = new ArrayList<>();
 
-        Driver(boolean replaysEachStep, boolean hasTailCalls, boolean isStrict) {
+        Driver(boolean replaysEachStep, boolean hasTailCalls) {
             catalog = new Catalog(
                     INTERFACES,
-                    new Values(JSON, "app", true),
+                    new Values(JSON, "app"),
                     threads,
                     AnnotationReader.PLAIN,
-                    new WorkflowContracts(new Contracts(new LabContractStore(), JSON, TimeSource.system()), JSON),
-                    new ExecutorSettings(isStrict, isStrict));
+                    new WorkflowContracts(new Contracts(new LabContractStore(), JSON, TimeSource.system()), JSON));
             workflow = hasTailCalls ? ProgramWorkflow.class : ProgramWorkflow.WithoutTailCalls.class;
             catalog.host(List.of(workflow), Set.of(ProgramWorkflow.Steps.class), Map.of());
             executions = new Executions(catalog, !replaysEachStep, 4 << 20, TimeSource.system());

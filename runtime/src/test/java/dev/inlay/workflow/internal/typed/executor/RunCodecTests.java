@@ -10,7 +10,6 @@ import dev.inlay.codec.TypeRef;
 import dev.inlay.protocol.internal.workflow.ExecutionStartedEvent;
 import dev.inlay.protocol.internal.workflow.HistoryEvent;
 import dev.inlay.workflow.internal.core.Run;
-import dev.inlay.workflow.internal.typed.ExecutorSettings;
 import dev.inlay.workflow.internal.typed.declaration.Signature;
 import dev.inlay.workflow.internal.typed.declaration.Values;
 import dev.inlay.workflow.internal.typed.history.Abort;
@@ -31,7 +30,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 /** A run reads its values in one way from its start to its end. */
 class RunCodecTests {
 
-    private static final Values STRICT = new Values(JsonCodec.standard(), "shop", true);
+    private static final Values VALUES = new Values(JsonCodec.standard(), "shop");
     private static final Type NAMES = new TypeRef<Set<String>>() {}.type();
     private static final ZonedDateTime BERLIN = ZonedDateTime.parse("2031-03-01T00:30+01:00[Europe/Berlin]");
 
@@ -53,7 +52,7 @@ class RunCodecTests {
         Recording recording = new Recording(List.of(opening.build()));
         Abort abort = new Abort();
         Journal journal = new Journal(recording, abort);
-        return new RunCodec(values, new ExecutorVersion(recording, ExecutorSettings.UNSET, journal, abort));
+        return new RunCodec(values, new ExecutorVersion(recording, journal, abort));
     }
 
     static Stream<Arguments> readings() {
@@ -78,28 +77,28 @@ class RunCodecTests {
     @MethodSource("readings")
     void aRunReadsAValueAsItsVersionOfTheExecutorDoes(
             Type type, String json, String ofFirst, String ofCurrent) {
-        assertThat(replaying(0, STRICT).<Object>decode(json.getBytes(UTF_8), type))
+        assertThat(replaying(0, VALUES).<Object>decode(json.getBytes(UTF_8), type))
                 .hasToString(ofFirst);
-        assertThat(replaying(2, STRICT).<Object>decode(json.getBytes(UTF_8), type))
+        assertThat(replaying(2, VALUES).<Object>decode(json.getBytes(UTF_8), type))
                 .hasToString(ofCurrent);
     }
 
     @Test
     void aValueThatIsStoredAlreadyIsNotRefused() {
-        assertThatThrownBy(() -> STRICT.encode(5L, Object.class)).isInstanceOf(CodecException.class);
-        assertThat(replaying(2, STRICT).encode(5L, Object.class))
+        assertThatThrownBy(() -> VALUES.encode(5L, Object.class)).isInstanceOf(CodecException.class);
+        assertThat(replaying(2, VALUES).encode(5L, Object.class))
                 .asString(UTF_8)
                 .isEqualTo("5");
     }
 
     @ParameterizedTest
-    @CsvSource({"shop, false, true", "other, true, false", ", false, false", ", true, true"})
-    void aResultHasARegionOnlyForTheOwnApplicationOrByChoice(String parent, boolean isStrict, boolean hasRegion) {
+    @CsvSource({"shop, true", "other, false", ", true"})
+    void aResultHasARegionUnlessItsParentIsOfAnotherApplication(String parent, boolean hasRegion) {
         ExecutionStartedEvent.Builder start = ExecutionStartedEvent.newBuilder();
         if (parent != null) {
             start.getParentInstanceBuilder().setAppID(parent);
         }
-        JsonCodec writer = replaying(2, new Values(JsonCodec.standard(), "shop", isStrict))
+        JsonCodec writer = replaying(2, VALUES)
                 .toCallerOf(new Run("w", 1, start.build()));
 
         assertThat(new String(writer.encode(BERLIN, ZonedDateTime.class), UTF_8).contains("Berlin"))

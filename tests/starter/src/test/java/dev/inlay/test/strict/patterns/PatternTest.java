@@ -18,7 +18,6 @@ import org.springframework.beans.factory.annotation.Autowired;
 @InlayTest(
         properties = {
             "spring.main.web-application-type=none",
-            "inlay.defaults=2",
             "inlay.workflows.queues.stays.rate=100/s"
         })
 abstract class PatternTest {

@@ -214,7 +214,7 @@ class JsonSettingsTests {
     @MethodSource("settings")
     void aValueArrivesAsItWasSentAndNoEarlierReleaseMisreadsIt(UnaryOperator<RestMapper> settings) {
         JsonCodec application = settings.apply(new RestMapper()).codec();
-        Values values = new Values(application, "shop", true);
+        Values values = new Values(application, "shop");
         JsonCodec released = CodecVariants.of(application, Variant.EXACT);
 
         assertThat(SAMPLES).allSatisfy(sample -> {
@@ -237,7 +237,7 @@ class JsonSettingsTests {
 
     @Test
     void theNeutralFormKeepsTheNamesOfTheMapper() {
-        JsonCodec tasks = Values.strict(inSeconds(new RestMapper()).snakeCase().codec());
+        JsonCodec tasks = Values.ofTasks(inSeconds(new RestMapper()).snakeCase().codec());
 
         assertThat(tasks.encode(new Charged(NOW.withNano(0)), Charged.class))
                 .asString(UTF_8)
@@ -251,27 +251,26 @@ class JsonSettingsTests {
     @Test
     void whatOthersCouldReadKeepsTheFormatOfTheMapper() {
         JsonCodec application = inSeconds(new RestMapper()).codec();
-        Values strict = new Values(application, "shop", true);
+        Values values = new Values(application, "shop");
 
         assertThat(List.of(
-                        new Values(application, "shop", false).encode(NOW, LocalDateTime.class),
-                        strict.encode(NOW, LocalDateTime.class, Use.OUTPUT),
-                        strict.resultsTo("other").encode(NOW, LocalDateTime.class)))
+                        values.encode(NOW, LocalDateTime.class, Use.OUTPUT),
+                        values.resultsTo("other").encode(NOW, LocalDateTime.class)))
                 .containsOnly(application.encode(NOW));
     }
 
     @Test
-    void aValueThatCouldNotBeReadAtAllArrivesWithoutStrict() {
-        Values lenient = new Values(
-                new RestMapper().writes(LocalDateTime.class, SECONDS::format).codec(), "shop", false);
+    void aValueThatCouldNotBeReadAtAllArrives() {
+        Values values = new Values(
+                new RestMapper().writes(LocalDateTime.class, SECONDS::format).codec(), "shop");
 
-        assertThat(lenient.<Object>decode(lenient.encode(NOW, LocalDateTime.class), LocalDateTime.class))
+        assertThat(values.<Object>decode(values.encode(NOW, LocalDateTime.class), LocalDateTime.class))
                 .isEqualTo(NOW);
     }
 
     @Test
     void dataThatLooksLikeTheNeutralFormStaysWhatItIs() {
-        JsonCodec tasks = Values.strict(new RestMapper().codec());
+        JsonCodec tasks = Values.ofTasks(new RestMapper().codec());
         List<Object> sent = List.of("@neutral", Map.of("value", 1));
 
         assertThat(tasks.<Object>decode(tasks.encode(sent, List.class), List.class))
@@ -295,7 +294,7 @@ class JsonSettingsTests {
                 .reads(Pin.class, Pin::new)
                 .mixIn(Login.class, WithoutPassword.class);
 
-        assertThat(Values.strict(mapper.codec())
+        assertThat(Values.ofTasks(mapper.codec())
                         .encode(new Visit(NOW, new Pin("secret"), new Login("ada", "secret")), Visit.class))
                 .asString(UTF_8)
                 .contains(NOW.toString())
@@ -307,7 +306,7 @@ class JsonSettingsTests {
         JsonCodec application = new RestMapper()
                 .writes(String.class, text -> text.replace("<", "&lt;"))
                 .codec();
-        Values values = new Values(application, "shop", true);
+        Values values = new Values(application, "shop");
         Pin sent = new Pin("<");
 
         assertThatThrownBy(() -> values.encode(sent, Pin.class))

@@ -14,10 +14,10 @@ import com.fasterxml.jackson.annotation.JsonTypeInfo;
 import com.fasterxml.jackson.annotation.JsonValue;
 import dev.inlay.codec.CodecException;
 import dev.inlay.codec.JsonCodec;
+import dev.inlay.codec.internal.CodecVariants.Variant;
+import dev.inlay.codec.internal.CodecVariants;
 import dev.inlay.spring.BootClasses;
-import dev.inlay.spring.InlayProperties;
 import dev.inlay.spring.boot.InlayJacksonAutoConfiguration;
-import dev.inlay.spring.internal.VersionedDefaults;
 import java.lang.reflect.Method;
 import java.math.BigDecimal;
 import java.sql.Timestamp;
@@ -25,7 +25,6 @@ import java.time.DayOfWeek;
 import java.time.LocalDateTime;
 import java.time.OffsetDateTime;
 import java.time.ZoneId;
-import java.time.ZoneOffset;
 import java.time.ZonedDateTime;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -49,11 +48,9 @@ import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.springframework.boot.autoconfigure.AutoConfigurations;
-import org.springframework.boot.context.properties.EnableConfigurationProperties;
 import org.springframework.boot.test.context.runner.ApplicationContextRunner;
 import org.springframework.boot.test.system.CapturedOutput;
 import org.springframework.boot.test.system.OutputCaptureExtension;
-import org.springframework.context.annotation.Import;
 
 /** With the mapper of Spring Boot, so that the profile boot4 tests Jackson 3. The contexts have no runtime. */
 @ExtendWith(OutputCaptureExtension.class)
@@ -61,17 +58,12 @@ class ValuesTests {
 
     private static final ZonedDateTime BERLIN = ZonedDateTime.parse("2031-03-01T00:30+01:00[Europe/Berlin]");
     private static final Stay STAY = new Stay(BERLIN, OffsetDateTime.parse("2031-01-01T08:00+09:00"));
-    private static final JsonCodec APPLICATION = codec("inlay.exact-json=false");
-    private static final Values STRICT = new Values(APPLICATION, "shop", true);
-
-    @EnableConfigurationProperties(InlayProperties.class)
-    @Import(VersionedDefaults.class)
-    static class Settings {}
+    private static final JsonCodec APPLICATION = CodecVariants.of(codec(), Variant.PLAIN);
+    private static final Values VALUES = new Values(APPLICATION, "shop");
 
     private static JsonCodec codec(String... properties) {
         List<JsonCodec> found = new ArrayList<>();
         new ApplicationContextRunner()
-                .withUserConfiguration(Settings.class)
                 .withConfiguration(AutoConfigurations.of(BootClasses.JACKSON, InlayJacksonAutoConfiguration.class))
                 .withPropertyValues(properties)
                 .run(context -> found.add(context.getBean(JsonCodec.class)));
@@ -198,14 +190,14 @@ class ValuesTests {
     @ParameterizedTest
     @ValueSource(
             strings = {
-                "inlay.defaults=2",
+                "spring.application.name=shop",
                 "inlay.json-mapper=standard",
                 "spring.jackson.time-zone=Asia/Tokyo",
                 "spring.jackson.property-naming-strategy=SNAKE_CASE",
                 "spring.jackson.deserialization.fail-on-unknown-properties=true"
             })
     void theCommonTypesArriveAsTheyWereSent(String setting) {
-        Values values = new Values(codec(setting), "shop", true);
+        Values values = new Values(codec(setting), "shop");
         BigDecimal price = new BigDecimal("19.90");
         Stay later = new Stay(BERLIN.plusMonths(4), STAY.paid());
         Names names = new Names(
@@ -236,15 +228,15 @@ class ValuesTests {
         Untyped price = new Untyped(Map.of("price", new BigDecimal("19.90")));
 
         assertThat(APPLICATION
-                        .<Stay>decode(STRICT.encode(STAY, Stay.class), Stay.class)
+                        .<Stay>decode(VALUES.encode(STAY, Stay.class), Stay.class)
                         .arrivalTime()
                         .toOffsetDateTime())
                 .hasToString("2031-02-28T23:30Z");
         assertThat(APPLICATION
-                        .<Untyped>decode(STRICT.encode(price, Untyped.class), Untyped.class)
+                        .<Untyped>decode(VALUES.encode(price, Untyped.class), Untyped.class)
                         .data())
                 .containsEntry("price", 19.9);
-        assertThat(STRICT.resultsTo("other").encode(STAY, Stay.class))
+        assertThat(VALUES.resultsTo("other").encode(STAY, Stay.class))
                 .asString(UTF_8)
                 .doesNotContain("Berlin");
     }
@@ -266,7 +258,7 @@ class ValuesTests {
                         BigDecimal.TEN,
                         STAY.paid()))
                 .allSatisfy(
-                        sent -> assertThat(STRICT.encode(sent, sent.getClass())).isEqualTo(APPLICATION.encode(sent)));
+                        sent -> assertThat(VALUES.encode(sent, sent.getClass())).isEqualTo(APPLICATION.encode(sent)));
     }
 
     static Stream<Arguments> losses() {
@@ -293,14 +285,14 @@ class ValuesTests {
     @ParameterizedTest
     @MethodSource("losses")
     void aLossIsRefusedOrLoggedOnceWithItsPathAndWithoutData(Object sent, String text, CapturedOutput log) {
-        assertThatThrownBy(() -> STRICT.encode(sent, sent.getClass()))
+        assertThatThrownBy(() -> VALUES.encode(sent, sent.getClass()))
                 .isInstanceOf(CodecException.class)
                 .hasMessageContaining(text)
                 .hasMessageNotContaining("secret");
 
-        Values lenient = new Values(APPLICATION, "shop", false);
-        assertThat(lenient.encode(sent, sent.getClass()))
-                .isEqualTo(lenient.encode(sent, sent.getClass()))
+        JsonCodec results = new Values(APPLICATION, "shop").resultsTo("shop");
+        assertThat(results.encode(sent, sent.getClass()))
+                .isEqualTo(results.encode(sent, sent.getClass()))
                 .isEqualTo(APPLICATION.encode(sent));
         assertThat(log.getAll()).containsOnlyOnce(text).doesNotContain("secret");
     }
@@ -309,13 +301,13 @@ class ValuesTests {
     @ValueSource(
             strings = {"{}", "1", "{\"@subtype\":\"Closed\"}", "{\"@subtype\":\"Negative\"}", "{\"@subtype\":[1]}"})
     void onlyAPermittedClassIsCreated(String json) {
-        assertThatThrownBy(() -> STRICT.decode(json.getBytes(UTF_8), Reply.class))
+        assertThatThrownBy(() -> VALUES.decode(json.getBytes(UTF_8), Reply.class))
                 .hasMessageContaining("one class that Reply permits");
     }
 
     @Test
     void aValueThatCanBeWrittenOnlyOnceKeepsItsElements() {
-        byte[] json = new Values(APPLICATION, "shop", false).encode(List.of(1).iterator(), Object.class);
+        byte[] json = VALUES.resultsTo("shop").encode(List.of(1).iterator(), Object.class);
 
         assertThat(json).asString(UTF_8).isEqualTo("[1]");
     }
@@ -349,7 +341,7 @@ class ValuesTests {
     @Test
     void theTypesThatCannotBeReadAreFoundInSignatures() {
         assertThat(Stream.of(Methods.class.getMethods())
-                        .filter(method -> SignatureCheck.problems(Signature.of(Methods.class, method), true, STRICT)
+                        .filter(method -> SignatureCheck.problems(Signature.of(Methods.class, method), true, VALUES)
                                 .findAny()
                                 .isPresent())
                         .map(Method::getName))
@@ -361,24 +353,17 @@ class ValuesTests {
         Signature signature = Signature.of(Methods.class, Generic.class.getMethods()[0]);
         Object[] sent = {List.of(STAY), new Stay[] {STAY}};
 
-        assertThat(signature.readArguments(signature.writeArguments(sent, STRICT), STRICT))
+        assertThat(signature.readArguments(signature.writeArguments(sent, VALUES), VALUES))
                 .isEqualTo(sent);
-        assertThat(signature.readResult(signature.writeResult(STAY, STRICT), STRICT))
+        assertThat(signature.readResult(signature.writeResult(STAY, VALUES), VALUES))
                 .isEqualTo(STAY);
     }
 
     @Test
-    void otherBuildingBlocksKeepOffsetsWithTheNewDefaultsAndWarnOnceWithout(CapturedOutput log) {
-        JsonCodec exact = codec("inlay.defaults=2");
-        JsonCodec released = codec();
+    void otherBuildingBlocksKeepOffsets() {
+        JsonCodec codec = codec();
 
-        assertThat(exact.encode(STAY)).isEqualTo(released.encode(STAY));
-        assertThat(copy(exact, STAY)).isEqualTo(new Stay(BERLIN.withFixedOffsetZone(), STAY.paid()));
-        assertThat(copy(APPLICATION, STAY).paid().getOffset()).isEqualTo(ZoneOffset.UTC);
-        copy(released, new Closed(BERLIN.toString()));
-        assertThat(log.getAll()).doesNotContain("inlay.exact-json=true");
-
-        assertThat(List.of(copy(released, STAY), copy(released, STAY))).containsOnly(copy(APPLICATION, STAY));
-        assertThat(log.getAll()).containsOnlyOnce("inlay.exact-json=true");
+        assertThat(codec.encode(STAY)).isEqualTo(APPLICATION.encode(STAY));
+        assertThat(copy(codec, STAY)).isEqualTo(new Stay(BERLIN.withFixedOffsetZone(), STAY.paid()));
     }
 }

@@ -24,7 +24,7 @@ class StoredRedisBakeryTests extends StoredBakeryKit {
         KilledWriter.expel(
                 new RedisClusterStoreFactory(), Map.of("redisHost", redis.address(), "readTimeout", "60s"), "default");
         return List.of(
-                BakeryDatabase.load("redis"),
+                BakeryStores.h2("after-29c4e4d7/bakery-h2.sql"),
                 "--inlay.cluster.store=redis",
                 "--spring.data.redis.host=127.0.0.1",
                 "--spring.data.redis.port=" + redis.port());

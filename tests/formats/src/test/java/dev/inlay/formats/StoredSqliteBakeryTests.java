@@ -11,13 +11,6 @@ class StoredSqliteBakeryTests extends StoredBakeryKit {
 
     @Override
     protected List<String> load(Path folder) throws IOException, SQLException {
-        Path file = LoadedStore.sqlite("after-29c4e4d7/bakery.sql", folder);
-        return List.of(
-                BakeryDatabase.load("sqlite"),
-                "--inlay.components.pubsub.type=pubsub.sqlite",
-                "--inlay.components.pubsub.metadata.connectionString=" + file,
-                "--inlay.components.statestore.type=state.sqlite",
-                "--inlay.components.statestore.metadata.connectionString=" + file,
-                "--inlay.components.statestore.metadata.actorStateStore=true");
+        return BakeryStores.sqlite("after-29c4e4d7/bakery.sql", "after-29c4e4d7/bakery-h2.sql", folder);
     }
 }

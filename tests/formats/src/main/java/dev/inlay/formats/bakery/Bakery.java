@@ -26,11 +26,7 @@ import org.springframework.context.annotation.Import;
 @Import({Calls.class, Oven.class})
 class Bakery {
 
-    /**
-     * The writer had {@code inlay.defaults=3}. With version 2, only the stored data can say that handlers exclude each other, that a run is
-     * strict, and for how long failed tasks are kept.
-     */
-    static ConfigurableApplicationContext start(Path home, String time, List<String> stores) {
+    static ConfigurableApplicationContext start(Path home, String time, List<String> stores, Class<?>... moreBeans) {
         // The clock must run, because a job is postponed for a moment while the writer seems to be running it.
         Clock running = Clock.offset(Clock.systemUTC(), Duration.between(Instant.now(), Instant.parse(time)));
         InlayRuntimeCustomizer clock =
@@ -42,13 +38,13 @@ class Bakery {
                 "--HOME=" + home,
                 "--inlay.isolated=false",
                 "--inlay.host-address=127.0.0.1",
-                "--inlay.defaults=2",
-                "--inlay.contract.strict=true",
+                "--inlay.defaults=3",
                 // The inbox deletes its ids by the real clock.
                 "--inlay.inbox.retention=36500d",
                 "--inlay.background.keep-alive=false",
                 "--inlay.background.context.mdc=tenant");
         return new SpringApplicationBuilder(Bakery.class)
+                .sources(moreBeans)
                 .web(WebApplicationType.NONE)
                 .initializers(context -> context.getBeanFactory().registerSingleton("clock", clock))
                 .run(Stream.concat(common, stores.stream()).toArray(String[]::new));

@@ -5,16 +5,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.entry;
 import static org.assertj.core.api.Assertions.tuple;
-import static org.awaitility.Awaitility.await;
 
-import dev.inlay.InlayRuntime;
 import dev.inlay.actor.ActorKey;
 import dev.inlay.actor.BlockingActorClient;
 import dev.inlay.codec.TypeRef;
 import dev.inlay.internal.contract.Contracts;
 import dev.inlay.internal.contract.WaitingWork;
 import dev.inlay.internal.deadletter.DeadLetterMetadata;
-import dev.inlay.job.BlockingJobClient;
 import dev.inlay.job.TaskInfo;
 import dev.inlay.job.TaskQuery;
 import dev.inlay.job.TaskState;
@@ -23,62 +20,23 @@ import dev.inlay.pubsub.RawTopicClient;
 import dev.inlay.scheduler.FailedTriggers;
 import dev.inlay.spring.outbox.Inbox;
 import dev.inlay.state.BlockingStateClient;
-import dev.inlay.workflow.BlockingWorkflowClient;
 import dev.inlay.workflow.WorkflowFailure;
-import dev.inlay.workflow.WorkflowInfo;
 import dev.inlay.workflow.WorkflowStatus;
 import java.math.BigDecimal;
-import java.nio.file.Path;
-import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
-import org.awaitility.core.ThrowingRunnable;
-import org.junit.jupiter.api.AfterAll;
-import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.TestInstance;
-import org.junit.jupiter.api.Timeout;
-import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
-import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.transaction.PlatformTransactionManager;
 import org.springframework.transaction.support.TransactionTemplate;
 
 /**
- * The work that an application with version 3 of the defaults has left in a crash continues half an hour later, on changed code. The first
+ * The work that an application with {@code inlay.defaults=3} has left in a crash continues half an hour later, on changed code. The first
  * lines of {@code after-29c4e4d7/bakery.sql} list that work. Each test has work of its own.
  */
-@TestInstance(TestInstance.Lifecycle.PER_CLASS)
-@Timeout(120)
-@SuppressWarnings("NullAway.Init")
-public abstract class StoredBakeryKit {
-
-    private static final Duration LIMIT = Duration.ofSeconds(60);
-
-    private ConfigurableApplicationContext bakery;
-    private InlayRuntime runtime;
-    private BlockingJobClient jobs;
-    private BlockingWorkflowClient workflows;
-    private Calls calls;
-
-    /** Loads the fixture, and returns the arguments with which the application finds it. */
-    protected abstract List<String> load(Path folder) throws Exception;
-
-    @BeforeAll
-    final void open(@TempDir Path folder) throws Exception {
-        bakery = Bakery.start(folder, "2026-11-02T08:30:00Z", load(folder));
-        runtime = bakery.getBean(InlayRuntime.class);
-        jobs = bakery.getBean(BlockingJobClient.class);
-        workflows = bakery.getBean(BlockingWorkflowClient.class);
-        calls = bakery.getBean(Calls.class);
-    }
-
-    @AfterAll
-    final void close() {
-        bakery.close();
-    }
+public abstract class StoredBakeryKit extends OpenedBakery {
 
     @Test
     final void theTasksOfAConcurrencyKeyRunInTheOrderOfTheirDueTimes() {
@@ -296,36 +254,5 @@ public abstract class StoredBakeryKit {
 
         workflows.purge("continued");
         assertThat(tree).allSatisfy(id -> assertThat(workflows.get(id)).as(id).isNull());
-    }
-
-    private void assertCalls(String subject, String... expected) {
-        eventually(() -> assertThat(calls.of(subject)).as(subject).hasSizeGreaterThanOrEqualTo(expected.length));
-        assertThat(calls.of(subject)).as(subject).containsExactly(expected);
-    }
-
-    private void assertCompletes(String id, String result) {
-        assertEnds(id, WorkflowStatus.COMPLETED);
-        assertThat(workflows.result(id, String.class)).as(id).isEqualTo(result);
-    }
-
-    private void assertEnds(String id, WorkflowStatus status) {
-        eventually(() -> {
-            WorkflowInfo info = info(id);
-            assertThat(info.status())
-                    .as("%s (stuck: %s)", id, info.stuckReason())
-                    .matches(WorkflowStatus::hasEnded, "ended");
-        });
-        assertThat(info(id).status()).as(id).isEqualTo(status);
-    }
-
-    private WorkflowInfo info(String id) {
-        return requireNonNull(workflows.get(id), id);
-    }
-
-    private static void eventually(ThrowingRunnable assertion) {
-        await().pollDelay(Duration.ZERO)
-                .pollInterval(Duration.ofMillis(20))
-                .atMost(LIMIT)
-                .untilAsserted(assertion);
     }
 }

@@ -1,6 +1,7 @@
 package dev.inlay.formats.bakery;
 
 import dev.inlay.workflow.ActivityFailure;
+import dev.inlay.workflow.Query;
 import dev.inlay.workflow.Run;
 import dev.inlay.workflow.Signal;
 import dev.inlay.workflow.Update;
@@ -76,6 +77,11 @@ class Till extends Scenario {
     public void book(String what) {
         work(what);
         work("booked " + what.replace("slow ", ""));
+    }
+
+    @Query
+    public String steps() {
+        return trace();
     }
 
     @Update

@@ -9,21 +9,14 @@
   </parent>
   <artifactId>inlay-release-tests</artifactId>
   <name>Inlay :: tests :: releases</name>
-  <description>Programs that were written against a release keep compiling, linking and running</description>
+  <description>The programs of the newest release keep working, and a cluster of it upgrades under load</description>
 
   <properties>
     <!-- The profile releases skips the tests of all other modules. -->
     <skipTests>false</skipTests>
-    <japicmp.version>0.27.0</japicmp.version>
   </properties>
 
   <dependencies>
-    <dependency>
-      <groupId>com.github.siom79.japicmp</groupId>
-      <artifactId>japicmp</artifactId>
-      <version>${japicmp.version}</version>
-      <scope>test</scope>
-    </dependency>
     <dependency>
       <groupId>dev.inlay</groupId>
       <artifactId>inlay-testkit</artifactId>

@@ -12,90 +12,92 @@ import java.util.List;
 import java.util.stream.Stream;
 import javax.tools.ToolProvider;
 
-/**
- * A program of a release that uses the starter as users do: a sample, or the examples of the guides.
- *
- * @param sources the folder that contains {@code java} and {@code resources}
- * @param dependencies as {@code group:artifact}
- */
-record Application(Release release, String name, Path sources, List<String> dependencies) {
+/** A program for the newest release, with the dependencies that its project declares. */
+enum Application {
+    ORDER_SERVICE,
+    CLIENT_SERVICE,
+    GUIDE_EXAMPLES,
+    SHOP_ON_REDIS,
+    SHOP_ON_SQL;
 
-    static final String ORDER_SERVICE = "inlay-order-service";
-    static final String CLIENT_SERVICE = "inlay-client-service";
-    static final String GUIDES = "inlay-documentation-tests";
+    private static final String STARTER = "dev.inlay:inlay-spring-boot-starter";
 
-    /** Against which libraries an application is compiled. It always runs with those of the working tree. */
-    enum Compiled {
-        AGAINST_THE_RELEASE,
-        AGAINST_THE_WORKING_TREE
+    /** The folder that contains {@code java}, and perhaps {@code resources}. */
+    Path sources() throws IOException {
+        return switch (this) {
+            case ORDER_SERVICE, CLIENT_SERVICE -> module().folder().resolve("src/main");
+            case GUIDE_EXAMPLES -> module().folder().resolve("src/test");
+            case SHOP_ON_REDIS, SHOP_ON_SQL -> Release.MODULE.resolve("src/test/shop");
+        };
     }
 
-    /** @param upgraded whether with the dependencies that docs/upgrading.md tells the users of this release to add */
-    static List<Application> of(Release release, boolean upgraded) throws IOException {
-        SourceTree tree = release.sources();
-        List<Application> applications = new ArrayList<>();
-        for (String name : List.of(ORDER_SERVICE, CLIENT_SERVICE, GUIDES)) {
-            boolean isTest = name.equals(GUIDES);
-            tree.module(name).ifPresent(pom -> {
-                List<String> dependencies = new ArrayList<>(
-                        pom.dependencies(isTest).stream().map(tree::interpolate).toList());
-                if (isTest) {
-                    dependencies.add("org.junit.platform:junit-platform-console");
-                }
-                if (upgraded && release.toString().equals("002a84f9")) {
-                    dependencies.add("org.springframework.boot:spring-boot-starter-webflux");
-                }
-                Path sources = pom.folder().resolve(isTest ? "src/test" : "src/main");
-                applications.add(new Application(release, name, sources, dependencies));
-            });
-        }
-        return applications;
+    /** As {@code group:artifact}. */
+    List<String> dependencies() throws IOException {
+        return switch (this) {
+            case ORDER_SERVICE, CLIENT_SERVICE -> declared(false).toList();
+            case GUIDE_EXAMPLES ->
+                Stream.concat(declared(true), Stream.of("org.junit.platform:junit-platform-console"))
+                        .toList();
+            case SHOP_ON_REDIS -> List.of(STARTER);
+            case SHOP_ON_SQL ->
+                List.of(STARTER, "dev.inlay:inlay-component-mysql", "org.springframework.boot:spring-boot-starter-jdbc");
+        };
     }
 
-    static Application of(Release release, String name) throws IOException {
-        return of(release, true).stream()
-                .filter(application -> application.name.equals(name))
-                .findFirst()
-                .orElseThrow(() -> new IllegalStateException(release + " has no module " + name));
+    private Stream<String> declared(boolean includingTests) throws IOException {
+        return module().dependencies(includingTests).stream().map(Release.NEWEST.sources()::interpolate);
     }
 
-    String id() {
-        return release + "-" + name;
+    private Pom module() throws IOException {
+        return Release.NEWEST
+                .sources()
+                .module(
+                        switch (this) {
+                            case ORDER_SERVICE -> "inlay-order-service";
+                            case CLIENT_SERVICE -> "inlay-client-service";
+                            case GUIDE_EXAMPLES -> "inlay-documentation-tests";
+                            case SHOP_ON_REDIS, SHOP_ON_SQL ->
+                                throw new IllegalStateException(this + " is no module of the release");
+                        });
     }
 
-    /** The same dependencies with other sources. */
-    Application with(Path otherSources) {
-        return new Application(release, name, otherSources, dependencies);
+    /**
+     * Compiles the application against the release and against the working tree. Returns the folders with the classes, and only one
+     * of them if the class files are equal.
+     */
+    List<Path> builds(Path folder) throws IOException {
+        Path released = compile(Release.NEWEST.repository(), folder.resolve("released"));
+        Path recompiled = compile(Repository.current(), folder.resolve("recompiled"));
+        return Folders.areEqual(released, recompiled) ? List.of(released) : List.of(released, recompiled);
     }
 
-    /** Compiles it into a folder, and returns the class path that runs it with the libraries of the working tree. */
-    List<Path> compile(Compiled compiled, Path classes) throws IOException {
-        Repository libraries = compiled == Compiled.AGAINST_THE_RELEASE ? release.repository() : Repository.current();
-        compile(sources.resolve("java"), libraries.dependencies(id()), classes);
-        return Stream.concat(
-                        Stream.of(classes, sources.resolve("resources")), Repository.current().classPath(id()).stream())
-                .toList();
-    }
-
-    /** Compiles as Maven does, without the dependencies of the scope {@code runtime}. */
-    static void compile(Path sources, List<Repository.Dependency> dependencies, Path classes) throws IOException {
-        List<Path> classPath = dependencies.stream()
+    /** Compiles as Maven does, without the dependencies of the scope {@code runtime}, and returns the folder. */
+    Path compile(Repository libraries, Path classes) throws IOException {
+        List<Path> classPath = libraries.dependencies(this).stream()
                 .filter(dependency -> dependency.scope().equals("compile"))
                 .map(Repository.Dependency::jar)
                 .toList();
         Files.createDirectories(classes);
-        List<String> arguments = new ArrayList<>(List.of(
-                "-parameters",
-                "-proc:none",
-                "-encoding",
-                "UTF-8",
-                "-d",
-                classes.toString(),
-                "-cp",
-                Commands.join(classPath)));
-        Folders.files(sources, ".java").forEach(file -> arguments.add(file.toString()));
+        List<String> arguments = new ArrayList<>(
+                List.of("-parameters", "-proc:none", "-d", classes.toString(), "-cp", Commands.join(classPath)));
+        Folders.files(sources().resolve("java"), ".java").stream()
+                .filter(file -> !checksPages(file))
+                .forEach(file -> arguments.add(file.toString()));
         ByteArrayOutputStream errors = new ByteArrayOutputStream();
         int exitCode = ToolProvider.getSystemJavaCompiler().run(null, errors, errors, arguments.toArray(String[]::new));
         assertThat(exitCode).as(errors.toString(Charset.defaultCharset())).isZero();
+        return classes;
+    }
+
+    /** The tests of links and code blocks are beside the examples, but no page shows them. */
+    private static boolean checksPages(Path source) {
+        return source.resolveSibling("").endsWith("dev/inlay/docs") && source.toString().endsWith("Tests.java");
+    }
+
+    List<Path> classPath(Path classes, Repository libraries) throws IOException {
+        return Stream.concat(
+                        Stream.of(classes, sources().resolve("resources")),
+                        libraries.dependencies(this).stream().map(Repository.Dependency::jar))
+                .toList();
     }
 }

@@ -30,6 +30,20 @@ final class Folders {
         }
     }
 
+    /** Whether both have the same files with the same bytes. */
+    static boolean areEqual(Path one, Path other) throws IOException {
+        List<Path> names = files(one, "").stream().map(one::relativize).toList();
+        if (!names.equals(files(other, "").stream().map(other::relativize).toList())) {
+            return false;
+        }
+        for (Path name : names) {
+            if (Files.mismatch(one.resolve(name), other.resolve(name)) >= 0) {
+                return false;
+            }
+        }
+        return true;
+    }
+
     /** Leaves an empty folder. */
     static Path recreate(Path folder) throws IOException {
         Files.createDirectories(folder);

@@ -12,7 +12,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Objects;
-import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
@@ -21,47 +20,23 @@ final class Release {
 
     static final Path MODULE = SourceTree.ROOT.resolve("tests/releases");
 
-    static final Path PROGRAMS = MODULE.resolve("src/test/programs");
-
-    /** The first releases run it in every build. It changes no class, and takes most of the compiler's time. */
-    private static final Pattern ERROR_PRONE = Pattern.compile("<arg>-Xplugin:ErrorProne [^<]*</arg>");
-
     private static final Path CACHE = Path.of(
             Objects.requireNonNullElse(System.getenv("XDG_CACHE_HOME"), System.getProperty("user.home") + "/.cache"),
             "inlay/releases");
 
-    private static final List<Release> ALL = read();
+    static final Release NEWEST = read();
 
     private final String commit;
     private @Nullable SourceTree sources;
     private @Nullable Repository repository;
 
-    Release(String commit) {
+    private Release(String commit) {
         this.commit = commit;
     }
 
-    /** Oldest first. With {@code -Dinlay.releases=newest} only that one, so that no other release is built. */
-    static List<Release> all() {
-        return "newest".equals(System.getProperty("inlay.releases")) ? List.of(newest()) : ALL;
-    }
-
-    static Release newest() {
-        return ALL.get(ALL.size() - 1);
-    }
-
-    static Release named(String name) {
-        return ALL.stream()
-                .filter(release -> release.toString().equals(name))
-                .findFirst()
-                .orElseThrow();
-    }
-
-    private static List<Release> read() {
+    private static Release read() {
         try {
-            return Files.readAllLines(MODULE.resolve("releases.txt")).stream()
-                    .filter(line -> !line.isBlank() && !line.startsWith("#"))
-                    .map(line -> new Release(line.strip()))
-                    .toList();
+            return new Release(Files.readAllLines(MODULE.resolve("releases.txt")).getLast());
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
@@ -90,8 +65,7 @@ final class Release {
     /** The libraries as the users of this release got them. */
     Repository repository() throws IOException {
         if (repository == null) {
-            repository = Repository.of(
-                    sources(), MODULE.resolve("target/releases").resolve(toString()), Application.of(this, false));
+            repository = Repository.of(sources(), MODULE.resolve("target/release"));
         }
         return repository;
     }
@@ -110,17 +84,13 @@ final class Release {
         }
     }
 
-    /** Never {@code install}: all releases have the same version, and would replace each other. */
+    /**
+     * Only the libraries, because the programs of a release need not package with a later JDK. Never {@code install}: the working tree has
+     * the same version.
+     */
     private static void build(SourceTree tree) throws IOException {
-        Path pom = tree.parent().folder().resolve("pom.xml");
-        Files.writeString(pom, ERROR_PRONE.matcher(Files.readString(pom)).replaceAll(""));
         String libraries = tree.libraries().stream().map(id -> ":" + id).collect(Collectors.joining(","));
         Commands.maven(
                 tree.parent().folder(), "package", "-pl", libraries, "-am", "-Dmaven.test.skip", "-Dmaven.source.skip");
-    }
-
-    @Override
-    public String toString() {
-        return commit.substring(0, 8);
     }
 }

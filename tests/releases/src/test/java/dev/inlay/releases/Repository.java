@@ -5,13 +5,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
-import java.util.TreeMap;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -28,7 +26,7 @@ final class Repository {
         }
     }
 
-    static final String GROUP = "dev.inlay:";
+    private static final String GROUP = "dev.inlay:";
 
     private static final String LIST = "dependencies.txt";
     private static final Pattern LISTED = Pattern.compile("\\s+([^:]+:[^:]+):\\S+?:(compile|runtime):(.+?\\.jar)");
@@ -43,6 +41,33 @@ final class Repository {
             </project>
             """;
 
+    /** A user who upgrades Inlay keeps the versions of the frameworks. The properties are those of the release. */
+    private static final String VERSIONS = """
+            <dependencyManagement>
+              <dependencies>
+                <dependency>
+                  <groupId>org.springframework.boot</groupId>
+                  <artifactId>spring-boot-dependencies</artifactId>
+                  <version>${application.spring-boot.version}</version>
+                  <type>pom</type>
+                  <scope>import</scope>
+                </dependency>
+                <dependency>
+                  <groupId>io.github.resilience4j</groupId>
+                  <artifactId>resilience4j-bom</artifactId>
+                  <version>${resilience4j.version}</version>
+                  <type>pom</type>
+                  <scope>import</scope>
+                </dependency>
+                <dependency>
+                  <groupId>org.springframework.ai</groupId>
+                  <artifactId>spring-ai-client-chat</artifactId>
+                  <version>${spring-ai.version}</version>
+                </dependency>
+              </dependencies>
+            </dependencyManagement>
+            """;
+
     private static @Nullable Repository current;
 
     private final SourceTree tree;
@@ -55,56 +80,36 @@ final class Repository {
         this.projects = folder.resolve("projects");
     }
 
-    /** That of the working tree, with the applications of all releases. */
+    /** That of the working tree. */
     static Repository current() throws IOException {
         if (current == null) {
-            List<Application> applications = new ArrayList<>();
-            for (Release release : Release.all()) {
-                applications.addAll(Application.of(release, true));
-            }
-            current = of(new SourceTree(SourceTree.ROOT), Release.MODULE.resolve("target/current"), applications);
+            current = of(new SourceTree(SourceTree.ROOT), Release.MODULE.resolve("target/current"));
         }
         return current;
     }
 
-    /** Resolves a project for each library and for each application. */
-    static Repository of(SourceTree tree, Path folder, List<Application> applications) throws IOException {
+    /** Resolves a project for each application. */
+    static Repository of(SourceTree tree, Path folder) throws IOException {
         Repository repository = new Repository(tree, folder);
-        Map<String, String> poms = new TreeMap<>();
-        tree.libraries().forEach(library -> poms.put(library, repository.pom(library, List.of(GROUP + library))));
-        applications.forEach(app -> poms.put(app.id(), repository.pom(app.id(), app.dependencies())));
         repository.publish();
-        repository.resolve(poms);
+        repository.resolve();
         return repository;
     }
 
-    List<String> libraries() {
-        return tree.libraries();
-    }
-
-    Path jar(String library) {
-        return file(library, ".jar");
-    }
-
-    /** What a project gets that has only this library, or is this application. */
-    List<Dependency> dependencies(String project) throws IOException {
-        List<Dependency> dependencies = Files.readAllLines(
-                        projects.resolve(project).resolve(LIST))
-                .stream()
-                .map(LISTED::matcher)
-                .filter(Matcher::lookingAt)
-                .map(line -> new Dependency(line.group(1), line.group(2), Path.of(line.group(3))))
-                .toList();
+    /** What the project of an application gets. */
+    List<Dependency> dependencies(Application application) throws IOException {
+        List<Dependency> dependencies =
+                Files.readAllLines(projects.resolve(application.name()).resolve(LIST)).stream()
+                        .map(LISTED::matcher)
+                        .filter(Matcher::lookingAt)
+                        .map(line -> new Dependency(line.group(1), line.group(2), Path.of(line.group(3))))
+                        .toList();
         assertThat(dependencies)
                 .filteredOn(Dependency::isInlay)
-                .as("Inlay's jars for %s, none of which may be an installed one", project)
+                .as("Inlay's jars for %s, none of which may be an installed one", application)
                 .isNotEmpty()
                 .allMatch(dependency -> dependency.jar().startsWith(artifacts));
         return dependencies;
-    }
-
-    List<Path> classPath(String project) throws IOException {
-        return dependencies(project).stream().map(Dependency::jar).toList();
     }
 
     private Path file(String artifactId, String extension) {
@@ -123,7 +128,7 @@ final class Repository {
                     Files.readString(module.folder().resolve("pom.xml"))
                             .replace(Pom.REVISION, tree.parent().version()));
             if (module.hasJar()) {
-                Path jar = jar(module.artifactId());
+                Path jar = file(module.artifactId(), ".jar");
                 Path packaged = module.folder().resolve("target").resolve(jar.getFileName());
                 assertThat(packaged)
                         .as("a library must be a dependency of tests/releases, so that -am packages it")
@@ -133,21 +138,13 @@ final class Repository {
         }
     }
 
-    private String pom(String id, List<String> dependencies) {
-        String imported = "<version>%s</version><type>pom</type><scope>import</scope>";
-        String versions = dependency(
-                GROUP + tree.parent().artifactId(),
-                imported.formatted(tree.parent().version()));
-        if (id.contains("boot4")) {
-            String boot4 = imported.formatted(tree.parent().property("spring-boot4.version"));
-            versions = dependency("org.springframework.boot:spring-boot-dependencies", boot4) + versions;
-        }
+    private String pom(Application application) throws IOException {
+        String managed = Release.NEWEST.sources().interpolate(VERSIONS);
         String version = "<version>" + tree.parent().version() + "</version>";
         return PROJECT.formatted(
-                id,
-                "<dependencyManagement><dependencies>" + versions + "</dependencies></dependencyManagement>"
-                        + dependencies.stream()
-                                .distinct()
+                application.name(),
+                managed
+                        + application.dependencies().stream()
                                 .map(name -> dependency(name, name.startsWith(GROUP) ? version : ""))
                                 .collect(Collectors.joining("", "<dependencies>", "</dependencies>")));
     }
@@ -158,19 +155,19 @@ final class Repository {
                 .formatted(parts[0], parts[1], details);
     }
 
-    private void resolve(Map<String, String> poms) throws IOException {
+    private void resolve() throws IOException {
         Folders.recreate(projects);
-        for (Map.Entry<String, String> pom : poms.entrySet()) {
+        for (Application application : Application.values()) {
             Files.writeString(
-                    Files.createDirectory(projects.resolve(pom.getKey())).resolve("pom.xml"), pom.getValue());
+                    Files.createDirectory(projects.resolve(application.name())).resolve("pom.xml"), pom(application));
         }
-        String modules = poms.keySet().stream()
-                .map(id -> "<module>" + id + "</module>")
+        String modules = Stream.of(Application.values())
+                .map(application -> "<module>" + application.name() + "</module>")
                 .collect(Collectors.joining("", "<packaging>pom</packaging><modules>", "</modules>"));
         Files.writeString(projects.resolve("pom.xml"), PROJECT.formatted("projects", modules));
         Commands.maven(
                 projects,
-                "org.apache.maven.plugins:maven-dependency-plugin:3.8.1:list",
+                "org.apache.maven.plugins:maven-dependency-plugin:3.11.0:list",
                 "-DoutputFile=" + LIST,
                 "-DoutputAbsoluteArtifactFilename",
                 "-Dmaven.repo.local=" + artifacts,

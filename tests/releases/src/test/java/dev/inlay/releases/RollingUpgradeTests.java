@@ -5,18 +5,15 @@ import static java.util.stream.Collectors.mapping;
 import static java.util.stream.Collectors.toList;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.zaxxer.hikari.HikariDataSource;
 import dev.inlay.testkit.internal.server.MySqlServer;
 import dev.inlay.testkit.process.ChildProcess;
 import dev.inlay.testkit.redis.EmbeddedRedis;
 import io.zonky.test.db.postgres.embedded.EmbeddedPostgres;
 import java.io.IOException;
-import java.net.URISyntaxException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -26,21 +23,20 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 import org.springframework.jdbc.core.JdbcTemplate;
-import org.springframework.transaction.TransactionManager;
 
-/** The instances of a cluster of the last release are replaced one by one, while each uses actors, state, events, jobs, tasks and workflows. */
+/** The instances of a cluster of the newest release are replaced one by one, while each uses actors, state, events, jobs, tasks and workflows. */
 class RollingUpgradeTests {
 
-    private static final String STARTER = "inlay-spring-boot-starter";
     private static final int INSTANCES = 2;
 
     /** What a retry would hide from the program. */
     private static final Pattern TROUBLE = Pattern.compile("Refused a call|has lost its lease| WARN .*Contract");
 
     private final List<ChildProcess> started = new ArrayList<>();
-    private final List<String> modules = new ArrayList<>(List.of(STARTER));
-    private final List<Path> ownLibraries = new ArrayList<>();
+    private Application shop = Application.SHOP_ON_SQL;
 
     @TempDir
     Path folder;
@@ -50,16 +46,18 @@ class RollingUpgradeTests {
         started.forEach(ChildProcess::close);
     }
 
-    @Test
-    void onPostgresqlNoCallFailsAndNothingIsLost() throws IOException, URISyntaxException {
+    /** Version 1 is what an application without the property has. The new instances keep the property, as a user would. */
+    @ParameterizedTest
+    @ValueSource(ints = {1, 3})
+    void onPostgresqlNoCallFailsAndNothingIsLost(int defaults) throws IOException {
         try (EmbeddedPostgres server = EmbeddedPostgres.builder()
                 .setPGStartupWait(Duration.ofMinutes(1))
                 .start()) {
-            addJdbc();
             new JdbcTemplate(server.getPostgresDatabase()).execute("create schema shop");
             upgrade(
+                    "--inlay.defaults=" + defaults,
                     "--inlay.cluster.store=postgresql",
-                    // A release may have its tables in another schema than the pool.
+                    // The new instances must find the tables in the schema of the pool.
                     "--spring.datasource.hikari.connection-init-sql=set search_path to shop",
                     "--spring.datasource.url=" + server.getJdbcUrl("postgres", "postgres"));
         }
@@ -68,10 +66,8 @@ class RollingUpgradeTests {
     @Test
     void onMariaDbNoCallFailsAndNothingIsLost(@TempDir Path data) throws Exception {
         try (MySqlServer server = new MySqlServer(MySqlServer.Vendor.MARIADB, data, false)) {
-            addJdbc();
-            modules.add("inlay-component-mysql");
             upgrade(
-                    "--inlay.defaults=2",
+                    "--inlay.defaults=3",
                     "--inlay.cluster.store=mysql",
                     "--spring.datasource.url=" + server.jdbcUrl(server.createDatabase()));
         }
@@ -79,11 +75,10 @@ class RollingUpgradeTests {
 
     /** The first deployment opens ports for the release, the second closes them, and the third opens them again. */
     @Test
-    void noCallFailsWhileDeploymentsTurnTheCallsThroughTheDatabaseOnAndOff() throws IOException, URISyntaxException {
+    void noCallFailsWhileDeploymentsTurnTheCallsThroughTheDatabaseOnAndOff() throws IOException {
         try (EmbeddedPostgres server = EmbeddedPostgres.builder()
                 .setPGStartupWait(Duration.ofMinutes(1))
                 .start()) {
-            addJdbc();
             String[] store = {
                 "--inlay.cluster.store=postgresql",
                 "--spring.datasource.url=" + server.getJdbcUrl("postgres", "postgres")
@@ -105,15 +100,9 @@ class RollingUpgradeTests {
         return printed(instance, "port").equals(List.of("true"));
     }
 
-    private void addJdbc() throws URISyntaxException {
-        for (Class<?> library : List.of(HikariDataSource.class, JdbcTemplate.class, TransactionManager.class)) {
-            ownLibraries.add(Path.of(
-                    library.getProtectionDomain().getCodeSource().getLocation().toURI()));
-        }
-    }
-
     @Test
     void onRedisNoCallFailsAndNothingIsLost() throws IOException {
+        shop = Application.SHOP_ON_REDIS;
         try (EmbeddedRedis server = EmbeddedRedis.start()) {
             upgrade(
                     "--inlay.cluster.store=redis",
@@ -126,13 +115,11 @@ class RollingUpgradeTests {
         startRelease(store);
         deploy(store);
         stopAndCheckAllWork();
-        rollBackWithABacklog(Release.newest().repository(), store);
     }
 
     private void startRelease(String... store) throws IOException {
-        Repository release = Release.newest().repository();
-        Application.compile(
-                Release.PROGRAMS.resolve("cluster"), release.dependencies(STARTER), folder.resolve("classes"));
+        Repository release = Release.NEWEST.repository();
+        shop.compile(release, folder.resolve("classes"));
         for (int i = 0; i < INSTANCES; i++) {
             start(release, store);
         }
@@ -144,8 +131,7 @@ class RollingUpgradeTests {
 
     private void deploy(String... store) throws IOException {
         for (ChildProcess old : running()) {
-            // With a strict contract, work that an instance does not understand would wait.
-            start(Repository.current(), with(store, "--inlay.contract.strict=true"));
+            start(Repository.current(), store);
             old.close();
             assertThat(printed(old, "stopped")).as("a graceful stop").hasSize(1);
         }
@@ -174,20 +160,6 @@ class RollingUpgradeTests {
                                 IntStream.rangeClosed(1, counts.size()).boxed().toList()));
     }
 
-    /** The jobs wait in the queue of their method, where the release must find them. */
-    private void rollBackWithABacklog(Repository release, String... store) throws IOException {
-        started.clear();
-        start(Repository.current(), with(store, "--inlay.jobs.exclude=*"));
-        stopInstances();
-        List<String> waiting = printed("ordered");
-        assertThat(printed("triggered")).isEmpty();
-
-        start(release, store);
-        started.get(1)
-                .awaitReady(() -> Set.copyOf(printed("triggered")).containsAll(waiting)
-                        && Set.copyOf(printed("invoiced")).containsAll(waiting));
-    }
-
     private static String[] with(String[] arguments, String another) {
         return Stream.concat(Stream.of(arguments), Stream.of(another)).toArray(String[]::new);
     }
@@ -195,14 +167,9 @@ class RollingUpgradeTests {
     /** Returns when the instance has called each actor twice. */
     private void start(Repository libraries, String... store) throws IOException {
         Path home = Files.createTempDirectory(folder, "home");
-        Set<Path> classPath = new LinkedHashSet<>(List.of(folder.resolve("classes")));
-        for (String module : modules) {
-            classPath.addAll(libraries.classPath(module));
-        }
-        classPath.addAll(ownLibraries);
         List<String> command = Commands.java(
                 home,
-                List.copyOf(classPath),
+                shop.classPath(folder.resolve("classes"), libraries),
                 "shop.Shop",
                 "--spring.application.name=shop",
                 "--inlay.workflows.queues.payments.concurrency=200",

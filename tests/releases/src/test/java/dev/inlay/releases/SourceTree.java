@@ -2,17 +2,12 @@ package dev.inlay.releases;
 
 import java.nio.file.Path;
 import java.util.List;
-import java.util.Optional;
 import java.util.regex.Pattern;
 
 /** The modules of a release or of the working tree. They are found by artifact id, because folders move. */
 final class SourceTree {
 
     static final Path ROOT = Path.of(System.getProperty("test.root"));
-
-    /** The first releases do not mark their programs with {@code maven.deploy.skip}. */
-    private static final Pattern PROGRAMS_AND_TESTS =
-            Pattern.compile(".*-(tests|e2e|service)|inlay-(benchmarks|charts|cli|control-plane|sidecar)");
 
     private final Pom parent;
     private final List<Pom> modules;
@@ -26,10 +21,11 @@ final class SourceTree {
         return parent;
     }
 
-    Optional<Pom> module(String artifactId) {
+    Pom module(String artifactId) {
         return modules.stream()
                 .filter(module -> module.artifactId().equals(artifactId))
-                .findFirst();
+                .findFirst()
+                .orElseThrow(() -> new IllegalStateException(parent.folder() + " has no module " + artifactId));
     }
 
     /** The modules that users get from a Maven repository, including parents. */
@@ -37,8 +33,6 @@ final class SourceTree {
         return modules.stream()
                 .filter(module -> !module.folder().startsWith(parent.folder().resolve("tests")))
                 .filter(module -> !module.property("maven.deploy.skip").equals("true"))
-                .filter(module ->
-                        !PROGRAMS_AND_TESTS.matcher(module.artifactId()).matches())
                 .toList();
     }
 
@@ -47,8 +41,10 @@ final class SourceTree {
         return published().stream().filter(Pom::hasJar).map(Pom::artifactId).toList();
     }
 
-    /** Replaces the properties by which the applications of a build choose their generation of Spring Boot. */
+    /** Replaces the properties of the parent, also those in their values. */
     String interpolate(String text) {
-        return Pattern.compile("\\$\\{(.+?)}").matcher(text).replaceAll(name -> parent.property(name.group(1)));
+        return Pattern.compile("\\$\\{(.+?)}")
+                .matcher(text)
+                .replaceAll(name -> interpolate(parent.property(name.group(1))));
     }
 }

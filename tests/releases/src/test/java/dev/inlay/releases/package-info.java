@@ -1,4 +1,4 @@
-/** Checks the working tree against the releases in {@code releases.txt}, which are built from the history of git. */
+/** Checks the working tree against the newest release in {@code releases.txt}, which is built from the history of git. */
 @NullMarked
 package dev.inlay.releases;
 

@@ -24,7 +24,7 @@ sources_of() {
   control-plane) echo "$packaging $libraries process-support dashboard/pages" ;;
   sidecar) echo "$packaging protocol runtime components process-support testkit" ;;
   order-service | client-service)
-    echo "$libraries platform-starter/autoconfigure platform-starter/boot3-slim platform-starter/boot3"
+    echo "$libraries platform-starter/autoconfigure platform-starter/boot4-slim platform-starter/boot4"
     for component in kubernetes local mdns pluggable postgres redis sqlite; do echo "components/$component"; done
     ;;
   esac

@@ -200,13 +200,11 @@
               <goal>run</goal>
             </goals>
             <configuration>
-              <exportAntProperties>true</exportAntProperties>
               <target>
                 <ant antfile="../distribution/src/main/ant/programs.xml" target="version-charts">
                   <property name="charts" location="${project.build.outputDirectory}/kubernetes/chart"/>
                 </ant>
                 <ant antfile="../distribution/src/main/ant/programs.xml" target="prepare" inheritrefs="true"/>
-                <property file="${project.build.directory}/shade.properties"/>
               </target>
             </configuration>
           </execution>
@@ -223,6 +221,10 @@
             </configuration>
           </execution>
         </executions>
+      </plugin>
+      <plugin>
+        <groupId>org.codehaus.mojo</groupId>
+        <artifactId>properties-maven-plugin</artifactId>
       </plugin>
     </plugins>
   </build>

@@ -252,10 +252,8 @@
               <goal>run</goal>
             </goals>
             <configuration>
-              <exportAntProperties>true</exportAntProperties>
               <target>
                 <ant antfile="../distribution/src/main/ant/programs.xml" target="prepare" inheritrefs="true"/>
-                <property file="${project.build.directory}/shade.properties"/>
                 <copy file="src/main/launcher/control-plane" todir="${project.build.directory}/bin"/>
                 <copy file="src/main/launcher/control-plane" tofile="${project.build.directory}/bin/dashboard"/>
                 <copy file="src/main/launcher/control-plane" tofile="${project.build.directory}/bin/operator"/>
@@ -283,6 +281,10 @@
             </configuration>
           </execution>
         </executions>
+      </plugin>
+      <plugin>
+        <groupId>org.codehaus.mojo</groupId>
+        <artifactId>properties-maven-plugin</artifactId>
       </plugin>
     </plugins>
   </build>

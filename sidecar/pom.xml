@@ -346,10 +346,8 @@
               <goal>run</goal>
             </goals>
             <configuration>
-              <exportAntProperties>true</exportAntProperties>
               <target>
                 <ant antfile="../distribution/src/main/ant/programs.xml" target="prepare" inheritrefs="true"/>
-                <property file="${project.build.directory}/shade.properties"/>
                 <copy todir="${project.build.directory}/modules">
                   <fileset dir="src/main/modules"/>
                 </copy>
@@ -375,6 +373,10 @@
             </configuration>
           </execution>
         </executions>
+      </plugin>
+      <plugin>
+        <groupId>org.codehaus.mojo</groupId>
+        <artifactId>properties-maven-plugin</artifactId>
       </plugin>
     </plugins>
   </build>

@@ -6,6 +6,7 @@ import dev.inlay.codec.JsonCodec;
 import dev.inlay.internal.call.CrashCounter;
 import dev.inlay.internal.call.CrashGuard;
 import dev.inlay.job.internal.trigger.Micros;
+import dev.inlay.protocol.internal.workflow.BackendWorkflowState;
 import dev.inlay.protocol.internal.workflow.HistoryEvent;
 import dev.inlay.protocol.internal.workflow.Repetitions;
 import dev.inlay.scheduler.FailurePolicy;
@@ -24,6 +25,8 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.Arrays;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.UUID;
@@ -66,7 +69,7 @@ record CrashRemains(BlockContext app) {
             StateValue value = source.read(key);
             store().set(new StoreSet(key, value)).block(LIMIT);
             if (key.contains("||history-")) {
-                countIfActivity(workflow, HistoryEvent.parseFrom(value.bytes()));
+                eventsIn(value.bytes()).forEach(event -> countIfActivity(workflow, event));
             }
         }
         JobKey guard = new JobKey(JobTarget.actor(WORKFLOWS, workflow), "new-event-guard-crashed");
@@ -82,6 +85,14 @@ record CrashRemains(BlockContext app) {
                                 new FailurePolicy.Constant(Duration.ofSeconds(1), null)),
                         true)
                 .block(LIMIT);
+    }
+
+    /** The chunk of a compact history begins with a zero and its version. */
+    private static List<HistoryEvent> eventsIn(byte[] stored) throws IOException {
+        return stored[0] == 0
+                ? BackendWorkflowState.parseFrom(Arrays.copyOfRange(stored, 2, stored.length))
+                        .getHistoryList()
+                : List.of(HistoryEvent.parseFrom(stored));
     }
 
     private void countIfActivity(String workflow, HistoryEvent event) {

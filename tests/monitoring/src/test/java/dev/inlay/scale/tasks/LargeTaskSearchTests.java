@@ -75,7 +75,7 @@ class LargeTaskSearchTests {
     @EnableAutoConfiguration
     public static class Shop {
 
-        @Durable(value = "mail", attempts = 1)
+        @Durable(value = "mail", attempts = 1, keepArguments = true)
         public void mail(boolean works) {
             if (!works) {
                 throw new IllegalStateException("no mail server");

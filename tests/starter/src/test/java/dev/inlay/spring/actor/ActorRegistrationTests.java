@@ -80,7 +80,8 @@ class ActorRegistrationTests {
 
     private final ApplicationContextRunner application = new ApplicationContextRunner()
             .withConfiguration(AutoConfigurations.of(InlayAutoConfiguration.class, InlayActorAutoConfiguration.class))
-            .withPropertyValues("spring.application.name=greeter")
+            // The mock has no components that a start could look at.
+            .withPropertyValues("spring.application.name=greeter", "inlay.start.components=all")
             .withBean(InlayRuntime.class, () -> runtime)
             .withUserConfiguration(Application.class);
 

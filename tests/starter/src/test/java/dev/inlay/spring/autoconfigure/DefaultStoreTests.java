@@ -295,10 +295,10 @@ class DefaultStoreTests {
                 .withPropertyValues("HOME=" + notAFolder)
                 .run(context -> {
                     assertThat(defaultStore(context)).isEqualTo("statestore (state.sqlite/v1)");
-                    // The lock store has not tried to open its file yet.
+                    // The lock store and the broker have not tried to open their files yet.
                     assertThat(BootClasses.health(context)).isNotEmpty().allSatisfy((name, health) -> assertThat(
                                     health.status())
-                            .isEqualTo(name.equals("lockstore") ? "UP" : "UNKNOWN"));
+                            .isEqualTo(name.equals("lockstore") || name.equals("pubsub") ? "UP" : "UNKNOWN"));
                 });
     }
 

@@ -153,7 +153,7 @@ class SignalPatternTests extends PatternTest {
         order("menu", 40);
         order("menu", 40);
         order("flyer", 25);
-        time.advance(ofMinutes(2));
+        time.advance(ofMinutes(4));
         assertThat(workflows.query(CollectiveInvoice.class, "cafe", CollectiveInvoice::total))
                 .isEqualTo(65);
 
@@ -162,8 +162,7 @@ class SignalPatternTests extends PatternTest {
 
         assertThat(status("cafe")).isEqualTo(WorkflowStatus.COMPLETED);
         assertThat(log.entries())
-                .containsExactlyInAnyOrder(
-                        "2: printed menu", "2: printed flyer", "4: printed poster", "4: charged 165");
+                .containsExactly("2: printed menu", "4: printed flyer", "6: printed poster", "6: charged 165");
     }
 
     private void order(String title, int cents) {

@@ -26,6 +26,15 @@ public final class CallShapes {
         void close();
     }
 
+    private enum Size {
+        SMALL,
+        LARGE
+    }
+
+    private record Order(Size size) {}
+
+    private final Object order = new Order(Size.SMALL);
+    private final Size size = Size.SMALL;
     private final Till till;
     private int total;
 
@@ -40,7 +49,15 @@ public final class CallShapes {
                 till::price,
                 () -> till.price(),
                 () -> viaVariable(),
-                () -> total > 0 ? "" : till.name());
+                () -> total > 0 ? "" : till.name(),
+                () -> switch (size) {
+                    case SMALL -> till.name();
+                    case LARGE -> "";
+                },
+                () -> switch (order) {
+                    case Order(Size ordered) when ordered == size -> till.name();
+                    default -> "";
+                });
     }
 
     public List<Supplier<?>> unwrapping() {
@@ -65,6 +82,7 @@ public final class CallShapes {
                 () -> Integer.valueOf(till.name()),
                 () -> total = till.price(),
                 () -> viaVariable() + "!",
+                () -> order + till.name(),
                 () -> till.later().map(String::length).block(),
                 () -> widening.getAsLong(),
                 () -> {
@@ -108,7 +126,11 @@ public final class CallShapes {
     public void cleanUp(boolean fails) {
         till.name();
         try (Lease lease = till::close) {
-            close();
+            // A record pattern has a handler for Throwable, as a resource has.
+            switch (order) {
+                case Order(Size ordered) when ordered == size -> close();
+                default -> throw new AssertionError(order);
+            }
             if (fails) {
                 throw new WorkflowFailure("declined");
             }

@@ -1,26 +1,22 @@
 package dev.inlay.spring.serving;
 
-import dev.inlay.spring.internal.ClassFiles;
+import dev.inlay.internal.bytecode.ClassFiles;
+import dev.inlay.internal.bytecode.MethodRef;
 import java.io.IOException;
+import java.lang.classfile.ClassModel;
+import java.lang.classfile.constantpool.MemberRefEntry;
+import java.lang.classfile.constantpool.PoolEntry;
 import java.lang.reflect.Constructor;
 import java.lang.reflect.Field;
 import java.lang.reflect.Method;
 import java.lang.reflect.Modifier;
 import java.util.Arrays;
-import org.springframework.asm.ClassReader;
-import org.springframework.asm.Type;
 
 /**
  * Checks that classes fit the Tomcat that is present. The JVM links a member only at its first use, which may be in the middle of a call,
  * and it does not notice that a method no longer overrides one.
  */
 final class TomcatLinkage {
-
-    /** The tags of references in a constant pool: JVMS 4.4.2. */
-    private static final int FIELD = 9;
-
-    private static final int METHOD = 10;
-    private static final int INTERFACE_METHOD = 11;
 
     private TomcatLinkage() {}
 
@@ -33,22 +29,17 @@ final class TomcatLinkage {
     }
 
     private static void checkReferences(Class<?> type) throws IOException, ReflectiveOperationException {
-        ClassReader file = ClassFiles.of(type)
+        ClassModel file = ClassFiles.parse(type)
                 .orElseThrow(() -> new IOException("the class file of " + type.getName() + " cannot be read"));
-        char[] buffer = new char[file.getMaxStringLength()];
-        for (int index = 1; index < file.getItemCount(); index++) {
-            int item = file.getItem(index);
-            // The entry after a long or a double is unused.
-            int tag = item == 0 ? 0 : file.readByte(item - 1);
-            if (tag == FIELD || tag == METHOD || tag == INTERFACE_METHOD) {
-                String owner = file.readClass(item, buffer).replace('/', '.');
-                int member = file.getItem(file.readUnsignedShort(item + 2));
+        for (PoolEntry entry : file.constantPool()) {
+            if (entry instanceof MemberRefEntry member) {
+                String owner = member.owner().asInternalName().replace('/', '.');
                 // A reference to an inherited member names the subclass.
                 if (isOfTomcat(owner) || owner.equals(type.getName())) {
                     require(
                             Class.forName(owner, false, type.getClassLoader()),
-                            file.readUTF8(member, buffer),
-                            file.readUTF8(member + 2, buffer));
+                            member.name().stringValue(),
+                            member.type().stringValue());
                 }
             }
         }
@@ -60,7 +51,7 @@ final class TomcatLinkage {
         if (parent != null && isOfTomcat(parent.getName())) {
             for (Method method : type.getDeclaredMethods()) {
                 if (isExported(method.getModifiers())) {
-                    require(parent, method.getName(), Type.getMethodDescriptor(method));
+                    require(parent, method.getName(), MethodRef.of(method).descriptor());
                 }
             }
         }
@@ -76,7 +67,7 @@ final class TomcatLinkage {
         boolean isOurs = !isOfTomcat(owner.getName());
         if (name.equals("<init>")) {
             for (Constructor<?> constructor : owner.getDeclaredConstructors()) {
-                if (Type.getConstructorDescriptor(constructor).equals(descriptor)) {
+                if (MethodRef.of(constructor).descriptor().equals(descriptor)) {
                     return isOurs || isExported(constructor.getModifiers());
                 }
             }
@@ -84,14 +75,14 @@ final class TomcatLinkage {
         } else if (descriptor.startsWith("(")) {
             for (Method method : owner.getDeclaredMethods()) {
                 if (method.getName().equals(name)
-                        && Type.getMethodDescriptor(method).equals(descriptor)) {
+                        && MethodRef.of(method).descriptor().equals(descriptor)) {
                     return isOurs || isExported(method.getModifiers());
                 }
             }
         } else {
             for (Field field : owner.getDeclaredFields()) {
                 if (field.getName().equals(name)
-                        && Type.getDescriptor(field.getType()).equals(descriptor)) {
+                        && field.getType().descriptorString().equals(descriptor)) {
                     return isOurs || isExported(field.getModifiers());
                 }
             }

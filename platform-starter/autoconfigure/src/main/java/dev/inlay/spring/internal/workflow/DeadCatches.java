@@ -1,7 +1,8 @@
 package dev.inlay.spring.internal.workflow;
 
 import dev.inlay.codec.internal.Supertypes;
-import dev.inlay.spring.internal.workflow.MethodOutline.Call;
+import dev.inlay.internal.bytecode.ClassFiles;
+import dev.inlay.internal.bytecode.MethodRef;
 import dev.inlay.spring.internal.workflow.MethodOutline.Catch;
 import dev.inlay.workflow.Activities;
 import dev.inlay.workflow.Activity;
@@ -9,7 +10,6 @@ import dev.inlay.workflow.ActivityFailure;
 import dev.inlay.workflow.ChildWorkflowFailure;
 import dev.inlay.workflow.Run;
 import dev.inlay.workflow.WorkflowFailure;
-import java.lang.reflect.Constructor;
 import java.lang.reflect.Executable;
 import java.lang.reflect.Method;
 import java.lang.reflect.Modifier;
@@ -22,7 +22,6 @@ import java.util.Set;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.LoggerFactory;
-import org.springframework.asm.Type;
 import org.springframework.util.ClassUtils;
 
 /**
@@ -41,17 +40,19 @@ final class DeadCatches {
             NegativeArraySizeException.class);
 
     private final Class<?> workflow;
-    private final Map<Call, MethodOutline> methods = new LinkedHashMap<>();
+    private final Map<MethodRef, MethodOutline> methods = new LinkedHashMap<>();
 
     private DeadCatches(Class<?> workflow) {
         this.workflow = workflow;
-        Supertypes.of(workflow).forEach(type -> methods.putAll(MethodOutline.allOf(type)));
+        Supertypes.of(workflow)
+                .flatMap(type -> ClassFiles.methodsIfReadable(type).stream())
+                .forEach(code -> methods.put(code.method(), new MethodOutline(code)));
     }
 
     static List<String> of(Class<?> workflow) {
         DeadCatches check = new DeadCatches(workflow);
         return check.methods.values().stream()
-                .flatMap(method -> method.catches.stream().flatMap(block -> check.findings(method, block)))
+                .flatMap(method -> method.catches().flatMap(block -> check.findings(method, block)))
                 .distinct()
                 .toList();
     }
@@ -67,20 +68,20 @@ final class DeadCatches {
 
     private @Nullable String finding(MethodOutline method, Catch block) {
         Class<?> caught = load(block.type());
-        List<Catch> parts = method.catches.stream()
-                .filter(each -> each.handler().equals(block.handler()))
+        List<Catch> parts = method.catches()
+                .filter(each -> each.range().handler() == block.range().handler())
                 .toList();
         if (parts.stream().anyMatch(each -> needsNoThrower(load(each.type()))) || isOwnFailure(caught)) {
             return null;
         }
-        Set<Call> calls = new LinkedHashSet<>();
+        Set<MethodRef> calls = new LinkedHashSet<>();
         parts.forEach(each -> follow(method.callsIn(each), calls));
         if (calls.contains(MethodOutline.THROW)) {
             return null;
         }
         List<Executable> steps = new ArrayList<>();
         List<Executable> others = new ArrayList<>();
-        for (Call call : calls) {
+        for (MethodRef call : calls) {
             if (!methods.containsKey(call)) {
                 Executable target = resolve(call);
                 (isStep(load(call.owner()), target) ? steps : others).add(target);
@@ -112,16 +113,16 @@ final class DeadCatches {
     private boolean isOwnFailure(Class<?> caught) {
         return WorkflowFailure.class.isAssignableFrom(caught)
                 && methods.values().stream()
-                        .flatMap(method -> method.created.stream())
+                        .flatMap(MethodOutline::created)
                         .map(this::load)
                         .anyMatch(caught::isAssignableFrom);
     }
 
-    private void follow(List<Call> calls, Set<Call> found) {
-        for (Call call : calls) {
+    private void follow(Stream<MethodRef> calls, Set<MethodRef> found) {
+        for (MethodRef call : calls.toList()) {
             MethodOutline own = methods.get(call);
             if (found.add(call) && own != null) {
-                follow(own.calls, found);
+                follow(own.calls(), found);
             }
         }
     }
@@ -164,19 +165,15 @@ final class DeadCatches {
                         && Stream.of(owner.getRecordComponents()).anyMatch(each -> target.equals(each.getAccessor())));
     }
 
-    private Executable resolve(Call call) {
+    private Executable resolve(MethodRef call) {
         Class<?> owner = load(call.owner());
-        Stream<Executable> candidates = call.name().equals("<init>")
+        Stream<Executable> candidates = call.isConstructor()
                 ? Stream.of(owner.getDeclaredConstructors())
                 : Stream.concat(Supertypes.of(owner), Stream.of(Object.class))
                         .<Executable>flatMap(type -> Stream.of(type.getDeclaredMethods()))
                         .filter(method -> method.getName().equals(call.name()));
         return candidates
-                .filter(each -> call.descriptor()
-                        .equals(
-                                each instanceof Method method
-                                        ? Type.getMethodDescriptor(method)
-                                        : Type.getConstructorDescriptor((Constructor<?>) each)))
+                .filter(each -> MethodRef.of(each).descriptor().equals(call.descriptor()))
                 .findFirst()
                 .orElseThrow(() -> new IllegalArgumentException("there is no method for " + call));
     }

@@ -1,121 +1,49 @@
 package dev.inlay.spring.internal.workflow;
 
-import dev.inlay.spring.internal.ClassFiles;
-import java.util.ArrayList;
-import java.util.HashMap;
-import java.util.HashSet;
-import java.util.LinkedHashMap;
-import java.util.List;
-import java.util.Map;
-import java.util.Objects;
-import java.util.Set;
-import org.jspecify.annotations.Nullable;
-import org.springframework.asm.ClassReader;
-import org.springframework.asm.ClassVisitor;
-import org.springframework.asm.Handle;
-import org.springframework.asm.Label;
-import org.springframework.asm.MethodVisitor;
-import org.springframework.asm.Opcodes;
-import org.springframework.asm.SpringAsmInfo;
+import dev.inlay.internal.bytecode.Lambda;
+import dev.inlay.internal.bytecode.MethodCode;
+import dev.inlay.internal.bytecode.MethodCode.Op;
+import dev.inlay.internal.bytecode.MethodCode.TryRange;
+import dev.inlay.internal.bytecode.MethodRef;
+import java.lang.classfile.Opcode;
+import java.util.stream.Stream;
 
 /** The calls and the {@code catch} blocks in the bytecode of a method. Classes have their internal names. */
-final class MethodOutline extends MethodVisitor {
-
-    /** Also stands for the creation of a lambda or a method reference. */
-    record Call(String owner, String name, String descriptor) {}
+record MethodOutline(MethodCode code) {
 
     /** One type of a {@code catch}, for one of the ranges that its {@code try} is compiled to. */
-    record Catch(Label start, Label end, Label handler, String type) {}
+    record Catch(TryRange range, String type) {}
 
     /** Stands for a {@code throw} among the calls. */
-    static final Call THROW = new Call("", "throw", "");
+    static final MethodRef THROW = new MethodRef("", "throw", "");
 
-    final List<Call> calls = new ArrayList<>();
-    final List<Catch> catches = new ArrayList<>();
-    final Set<String> created = new HashSet<>();
-
-    private final Map<Label, Integer> positions = new HashMap<>();
-    private final Map<Label, Integer> lines = new HashMap<>();
-    private int lastLine;
-
-    private MethodOutline() {
-        super(SpringAsmInfo.ASM_VERSION);
+    /** The creation of a lambda or a method reference counts as a call. */
+    Stream<MethodRef> calls() {
+        return code.ops().stream().flatMap(MethodOutline::callOf);
     }
 
-    /** Empty if the class file cannot be read. */
-    static Map<Call, MethodOutline> allOf(Class<?> type) {
-        return ClassFiles.read(type, MethodOutline::allIn).orElse(Map.of());
+    Stream<MethodRef> callsIn(Catch block) {
+        return code.ops().stream().filter(block.range()::covers).flatMap(MethodOutline::callOf);
     }
 
-    private static Map<Call, MethodOutline> allIn(ClassReader reader) {
-        Map<Call, MethodOutline> methods = new LinkedHashMap<>();
-        ClassVisitor visitor = new ClassVisitor(SpringAsmInfo.ASM_VERSION) {
-            @Override
-            public MethodVisitor visitMethod(
-                    int access,
-                    String name,
-                    String descriptor,
-                    @Nullable String signature,
-                    String @Nullable [] exceptions) {
-                MethodOutline outline = new MethodOutline();
-                if ((access & Opcodes.ACC_ABSTRACT) == 0) {
-                    methods.put(new Call(reader.getClassName(), name, descriptor), outline);
-                }
-                return outline;
-            }
-        };
-        reader.accept(visitor, ClassReader.SKIP_FRAMES);
-        return methods;
+    Stream<String> created() {
+        return calls().filter(MethodRef::isConstructor).map(MethodRef::owner);
     }
 
-    List<Call> callsIn(Catch block) {
-        return calls.subList(
-                Objects.requireNonNull(positions.get(block.start())),
-                Objects.requireNonNull(positions.get(block.end())));
+    Stream<Catch> catches() {
+        return code.tryRanges().stream()
+                .flatMap(range -> Stream.ofNullable(range.type()).map(type -> new Catch(range, type)));
     }
 
     int lineOf(Catch block) {
-        return lines.getOrDefault(block.handler(), 0);
+        return code.at(block.range().handler()).lineOrZero();
     }
 
-    @Override
-    public void visitTryCatchBlock(Label start, Label end, Label handler, @Nullable String type) {
-        if (type != null) {
-            catches.add(new Catch(start, end, handler, type));
+    private static Stream<MethodRef> callOf(Op op) {
+        Lambda lambda = op.lambda();
+        if (lambda != null) {
+            return Stream.of(lambda.body());
         }
-    }
-
-    @Override
-    public void visitLabel(Label label) {
-        positions.put(label, calls.size());
-        lines.put(label, lastLine);
-    }
-
-    @Override
-    public void visitLineNumber(int line, Label start) {
-        lastLine = line;
-        lines.put(start, line);
-    }
-
-    @Override
-    public void visitInsn(int opcode) {
-        if (opcode == Opcodes.ATHROW) {
-            calls.add(THROW);
-        }
-    }
-
-    @Override
-    public void visitMethodInsn(int opcode, String owner, String name, String descriptor, boolean isInterface) {
-        calls.add(new Call(owner, name, descriptor));
-        if (name.equals("<init>")) {
-            created.add(owner);
-        }
-    }
-
-    @Override
-    public void visitInvokeDynamicInsn(String name, String descriptor, Handle bootstrap, Object... arguments) {
-        if (arguments.length > 1 && arguments[1] instanceof Handle body) {
-            visitMethodInsn(Opcodes.INVOKEDYNAMIC, body.getOwner(), body.getName(), body.getDesc(), body.isInterface());
-        }
+        return op.opcode() == Opcode.ATHROW ? Stream.of(THROW) : Stream.ofNullable(op.callee());
     }
 }

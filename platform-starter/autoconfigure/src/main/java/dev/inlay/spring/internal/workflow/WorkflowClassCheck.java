@@ -1,6 +1,10 @@
 package dev.inlay.spring.internal.workflow;
 
-import dev.inlay.spring.internal.ClassFiles;
+import dev.inlay.internal.bytecode.ClassFiles;
+import dev.inlay.internal.bytecode.Lambda;
+import dev.inlay.internal.bytecode.MethodCode;
+import dev.inlay.internal.bytecode.MethodCode.Op;
+import dev.inlay.internal.bytecode.MethodRef;
 import dev.inlay.workflow.Activities;
 import dev.inlay.workflow.InvalidWorkflowException;
 import dev.inlay.workflow.Run;
@@ -15,16 +19,8 @@ import java.util.Map;
 import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
-import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
-import org.springframework.asm.ClassReader;
-import org.springframework.asm.ClassVisitor;
-import org.springframework.asm.Handle;
-import org.springframework.asm.Label;
-import org.springframework.asm.MethodVisitor;
-import org.springframework.asm.SpringAsmInfo;
-import org.springframework.asm.Type;
 import org.springframework.beans.factory.ListableBeanFactory;
 import org.springframework.beans.factory.annotation.Autowired;
 import org.springframework.beans.factory.annotation.Value;
@@ -33,7 +29,7 @@ import org.springframework.core.annotation.MergedAnnotations;
 import org.springframework.util.ReflectionUtils;
 
 /** Finds at the start what would make the replay of a workflow differ from its first run. It reads only the class itself, with its lambdas. */
-final class WorkflowClassCheck extends ClassVisitor {
+final class WorkflowClassCheck {
 
     private static final Logger LOG = LoggerFactory.getLogger(WorkflowClassCheck.class);
 
@@ -69,17 +65,15 @@ final class WorkflowClassCheck extends ClassVisitor {
 
     private final Class<?> workflow;
 
-    /** The methods of its activity beans that are no activities, each as its owner, name and descriptor. */
-    private final Set<String> hidden = new HashSet<>();
+    /** The methods of its activity beans that are no activities. */
+    private final Set<MethodRef> hidden = new HashSet<>();
 
     private WorkflowClassCheck(Class<?> workflow) {
-        super(SpringAsmInfo.ASM_VERSION);
         this.workflow = workflow;
         activitiesOf(workflow)
                 .flatMap(type -> Stream.of(type.getDeclaredMethods()))
                 .filter(method -> (method.getModifiers() & (Modifier.PUBLIC | Modifier.STATIC)) == 0)
-                .forEach(method -> hidden.add(Type.getInternalName(method.getDeclaringClass()) + "." + method.getName()
-                        + Type.getMethodDescriptor(method)));
+                .forEach(method -> hidden.add(MethodRef.of(method)));
     }
 
     static Stream<Class<?>> activitiesOf(Class<?> workflow) {
@@ -142,51 +136,36 @@ final class WorkflowClassCheck extends ClassVisitor {
 
     static List<String> findings(Class<?> type) {
         WorkflowClassCheck check = new WorkflowClassCheck(type);
-        ClassFiles.of(type).ifPresent(file -> file.accept(check, ClassReader.SKIP_FRAMES));
+        ClassFiles.methodsIfReadable(type).forEach(check::read);
         return check.findings.stream()
                 .filter(finding -> !check.recorded.contains(finding.method()))
                 .map(Finding::text)
                 .toList();
     }
 
-    @Override
-    public MethodVisitor visitMethod(
-            int access, String method, String descriptor, @Nullable String signature, String @Nullable [] exceptions) {
-        return new MethodVisitor(SpringAsmInfo.ASM_VERSION) {
-            private int line;
-            private String lastLambda = "";
-
-            @Override
-            public void visitLineNumber(int number, Label start) {
-                line = number;
-            }
-
-            @Override
-            public void visitInvokeDynamicInsn(String name, String type, Handle bootstrap, Object... arguments) {
-                lastLambda = arguments.length > 1 && arguments[1] instanceof Handle body ? body.getName() : lastLambda;
-            }
-
-            @Override
-            public void visitMethodInsn(int opcode, String owner, String name, String type, boolean isInterface) {
-                String called = owner + "." + name;
-                if (hidden.contains(called + type)) {
+    private void read(MethodCode code) {
+        String lastLambda = "";
+        for (Op op : code.ops()) {
+            Lambda lambda = op.lambda();
+            MethodRef callee = op.callee();
+            if (lambda != null) {
+                lastLambda = lambda.body().name();
+            } else if (callee != null) {
+                String called = callee.owner() + "." + callee.name();
+                String call = "line " + op.lineOrZero() + " calls " + callee.shortName();
+                if (hidden.contains(callee)) {
                     throw new InvalidWorkflowException(
-                            workflow,
-                            "line " + line + " calls " + called.substring(called.lastIndexOf('/') + 1)
-                                    + ", which is no activity (expected: a public method)");
+                            workflow, call + ", which is no activity (expected: a public method)");
                 } else if (called.equals("dev/inlay/workflow/WorkflowContext.once")) {
                     recorded.add(lastLambda);
                 }
                 CURES.forEach((pattern, cure) -> {
                     if (pattern.matcher(called).matches()
-                            || pattern.matcher(called + type).matches()) {
-                        findings.add(new Finding(
-                                method,
-                                "line " + line + " calls " + called.substring(called.lastIndexOf('/') + 1) + " (cure: "
-                                        + cure + ", or an activity)"));
+                            || pattern.matcher(called + callee.descriptor()).matches()) {
+                        findings.add(new Finding(code.method().name(), call + " (cure: " + cure + ", or an activity)"));
                     }
                 });
             }
-        };
+        }
     }
 }

@@ -1,8 +1,17 @@
 package dev.inlay.workflow.internal.typed.bytecode;
 
+import dev.inlay.internal.bytecode.ClassFiles;
+import dev.inlay.internal.bytecode.MethodCode;
+import dev.inlay.internal.bytecode.MethodCode.Op;
+import dev.inlay.internal.bytecode.MethodCode.TryRange;
+import dev.inlay.internal.bytecode.MethodRef;
 import java.io.IOException;
-import java.io.InputStream;
 import java.lang.StackWalker.StackFrame;
+import java.lang.classfile.Opcode;
+import java.lang.classfile.TypeKind;
+import java.lang.classfile.instruction.LoadInstruction;
+import java.lang.classfile.instruction.ReturnInstruction;
+import java.lang.classfile.instruction.StoreInstruction;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -13,16 +22,6 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
-import org.objectweb.asm.ClassReader;
-import org.objectweb.asm.ClassVisitor;
-import org.objectweb.asm.Label;
-import org.objectweb.asm.MethodVisitor;
-import org.objectweb.asm.Opcodes;
-import org.objectweb.asm.tree.AbstractInsnNode;
-import org.objectweb.asm.tree.MethodInsnNode;
-import org.objectweb.asm.tree.MethodNode;
-import org.objectweb.asm.tree.TryCatchBlockNode;
-import org.objectweb.asm.tree.VarInsnNode;
 import org.slf4j.LoggerFactory;
 
 /**
@@ -47,14 +46,16 @@ final class CallSites {
 
     private record Key(String method, int line, String callee) {}
 
-    private record Call(Key key, int offset, MethodInsnNode instruction) {}
+    /** @param target the method, with the variable on which it is called */
+    private record Call(Key key, Op op, Target target) {}
+
+    private record Target(int variable, MethodRef method) {}
 
     /** The {@code finally} blocks of these libraries are no cleanup of a workflow. */
     private static final List<String> LIBRARIES = List.of(
             "java.", "jdk.", "kotlin.", "kotlinx.", "reactor.", "org.springframework.aop.", CallStack.EXECUTOR + ".");
 
-    private static final int NO_LINE = -1;
-    private static final int MAJOR_VERSION_OFFSET = 7;
+    private static final int NO_VARIABLE = -1;
 
     private static final ClassValue<CallSites> OF_CLASSES = new ClassValue<>() {
         @Override
@@ -68,14 +69,8 @@ final class CallSites {
 
     private CallSites(Class<?> type) {
         if (!type.isHidden() && LIBRARIES.stream().noneMatch(type.getName()::startsWith)) {
-            try (InputStream file =
-                    type.getResourceAsStream("/" + type.getName().replace('.', '/') + ".class")) {
-                if (file != null) {
-                    byte[] bytes = file.readAllBytes();
-                    // ASM refuses the versions of newer JDKs, although their instructions are the same.
-                    bytes[MAJOR_VERSION_OFFSET] = Opcodes.V17;
-                    new Parser(bytes).parse();
-                }
+            try {
+                ClassFiles.methodsOf(type).forEach(method -> new MethodCalls(method).addTo(sites));
             } catch (IOException e) {
                 // Not cached, because another result for the same class would change the steps of a workflow.
                 throw new LinkageError("the class file of " + type.getName() + " cannot be read", e);
@@ -83,7 +78,7 @@ final class CallSites {
                 sites.clear();
                 LoggerFactory.getLogger("dapr.runtime.wfengine")
                         .warn(
-                                "The class file of {} cannot be parsed, so a cancellation can skip a call in its finally blocks: {} (cure: ASM 9.5 or later, or WorkflowContext.uncancellable)",
+                                "The class file of {} cannot be parsed, so a cancellation can skip a call in its finally blocks: {} (cure: WorkflowContext.uncancellable)",
                                 type.getName(),
                                 e.toString());
             }
@@ -105,144 +100,101 @@ final class CallSites {
         return sites.getOrDefault(new Key(frame.getMethodName(), frame.getLineNumber(), callee), List.of());
     }
 
-    private final class Parser extends ClassReader {
+    private static final class MethodCalls {
 
-        private int offset;
-
-        Parser(byte[] file) {
-            super(file);
-        }
-
-        @Override
-        protected void readBytecodeInstructionOffset(int bytecodeOffset) {
-            offset = bytecodeOffset;
-        }
-
-        void parse() {
-            accept(
-                    new ClassVisitor(Opcodes.ASM9) {
-                        @Override
-                        public MethodVisitor visitMethod(
-                                int access,
-                                String name,
-                                String descriptor,
-                                @Nullable String signature,
-                                String @Nullable [] exceptions) {
-                            return new MethodCalls(access, name, descriptor, Parser.this);
-                        }
-                    },
-                    SKIP_FRAMES);
-        }
-    }
-
-    private final class MethodCalls extends MethodNode {
-
-        private final Parser parser;
+        private final MethodCode code;
         private final List<Call> calls = new ArrayList<>();
-        private int line = NO_LINE;
 
-        MethodCalls(int access, String name, String descriptor, Parser parser) {
-            super(Opcodes.ASM9, access, name, descriptor, null, null);
-            this.parser = parser;
+        MethodCalls(MethodCode code) {
+            this.code = code;
+            for (Op op : code.ops()) {
+                MethodRef callee = op.callee();
+                if (callee != null) {
+                    calls.add(new Call(
+                            new Key(code.method().name(), op.line(), callee.name()),
+                            op,
+                            new Target(op.isLabelled() ? NO_VARIABLE : variableOf(code.before(op)), callee)));
+                }
+            }
         }
 
-        @Override
-        public void visitLineNumber(int number, Label start) {
-            line = number;
-        }
-
-        @Override
-        public void visitMethodInsn(int opcode, String owner, String callee, String descriptor, boolean isInterface) {
-            super.visitMethodInsn(opcode, owner, callee, descriptor, isInterface);
-            calls.add(new Call(new Key(name, line, callee), parser.offset, (MethodInsnNode) instructions.getLast()));
-        }
-
-        @Override
-        public void visitEnd() {
-            Set<String> resources = resources();
+        void addTo(Map<Key, List<Site>> sites) {
+            Set<Target> resources = resources();
             Set<Call> cleanup = new HashSet<>();
             Set<Call> beforeCleanup = new HashSet<>();
             Set<Call> covered = new HashSet<>();
             Set<Call> withResource = new HashSet<>();
-            tryCatchBlocks.stream()
-                    .collect(Collectors.groupingBy(range -> range.handler))
+            code.tryRanges().stream()
+                    .collect(Collectors.groupingBy(TryRange::handler))
                     .values()
                     .forEach(ranges -> {
-                        TryCatchBlockNode first = ranges.get(0);
+                        String type = ranges.getFirst().type();
                         List<Call> inTry = ranges.stream()
-                                .flatMap(range -> between(range.start, range.end))
+                                .flatMap(range -> calls.stream().filter(call -> range.covers(call.op())))
                                 .toList();
-                        List<Call> inFinally = first.type == null ? copiesOfFinally(ranges, inTry) : List.of();
+                        List<Call> inFinally = type == null ? copiesOfFinally(ranges, inTry) : List.of();
                         covered.addAll(inTry);
                         cleanup.addAll(inFinally);
                         if (!inFinally.isEmpty()) {
                             beforeCleanup.addAll(inTry);
-                        } else if (!resources.isEmpty() && "java/lang/Throwable".equals(first.type)) {
+                        } else if (!resources.isEmpty() && "java/lang/Throwable".equals(type)) {
                             withResource.addAll(inTry);
                         }
                     });
             for (Call call : calls) {
-                sites.computeIfAbsent(call.key(), absent -> new ArrayList<>(1))
+                sites.computeIfAbsent(call.key(), _ -> new ArrayList<>(1))
                         .add(new Site(
-                                call.offset(),
-                                covered.contains(call) ? ResultUse.OTHER : ResultUse.of(call.instruction(), this),
-                                cleanup.contains(call) || resources.contains(targetOf(call)),
+                                call.op().offset(),
+                                covered.contains(call) ? ResultUse.OTHER : ResultUse.of(call.op(), code),
+                                cleanup.contains(call) || resources.contains(call.target()),
                                 beforeCleanup.contains(call) || withResource.contains(call),
-                                call.key().line() == NO_LINE
-                                        && !resources.contains(targetOf(call))
+                                call.key().line() == MethodCode.NO_LINE
+                                        && !resources.contains(call.target())
                                         && (cleanup.contains(call) || !withResource.contains(call)),
                                 catchesAround(call)));
             }
         }
 
         private List<String> catchesAround(Call call) {
-            int index = instructions.indexOf(call.instruction());
-            return tryCatchBlocks.stream()
-                    .filter(range -> range.type != null
-                            && instructions.indexOf(range.start) < index
-                            && index < instructions.indexOf(range.end))
-                    .map(range -> range.type.replace('/', '.'))
+            return code.tryRanges().stream()
+                    .filter(range -> range.covers(call.op()))
+                    .flatMap(range -> Stream.ofNullable(range.type()))
+                    .map(type -> type.replace('/', '.'))
                     .toList();
         }
 
         /** The calls that close the resources of a {@code try}. In the copy for exceptions, {@code addSuppressed} follows them. */
-        private Set<String> resources() {
+        private Set<Target> resources() {
             return IntStream.range(1, calls.size())
                     .filter(i -> calls.get(i).key().callee().equals("addSuppressed")
                             && calls.get(i - 1).key().callee().equals("close"))
-                    .mapToObj(i -> targetOf(calls.get(i - 1)))
+                    .mapToObj(i -> calls.get(i - 1).target())
                     .collect(Collectors.toSet());
-        }
-
-        /** The method, with the variable on which it is called. */
-        private static String targetOf(Call call) {
-            MethodInsnNode method = call.instruction();
-            return (method.getPrevious() instanceof VarInsnNode load ? load.var : -1) + " " + method.owner + "."
-                    + method.name + method.desc;
         }
 
         /** A compiler copies the block to each exit of the {@code try}. Only the copy for exceptions is marked, but the others have its lines. */
-        private List<Call> copiesOfFinally(List<TryCatchBlockNode> ranges, List<Call> inTry) {
-            TryCatchBlockNode range = ranges.get(0);
-            List<Call> marked =
-                    between(range.handler, endOfHandler(range.handler)).toList();
+        private List<Call> copiesOfFinally(List<TryRange> ranges, List<Call> inTry) {
+            TryRange range = ranges.getFirst();
+            int end = endOfHandler(range.handler());
+            List<Call> marked = callsFrom(range.handler())
+                    .filter(call -> call.op().offset() < end)
+                    .toList();
             Set<Key> keys = marked.stream()
                     .map(Call::key)
-                    .filter(key -> key.line() != NO_LINE)
+                    .filter(key -> key.line() != MethodCode.NO_LINE)
                     .collect(Collectors.toSet());
             if (keys.isEmpty()) {
-                return Stream.concat(marked.stream(), ranges.stream().flatMap(each -> copyAt(each.end, marked)))
+                return Stream.concat(marked.stream(), ranges.stream().flatMap(each -> copyAt(each.end(), marked)))
                         .toList();
             }
-            return between(range.start, instructions.getLast())
+            return callsFrom(range.start())
                     .filter(call -> keys.contains(call.key()) && !inTry.contains(call))
                     .toList();
         }
 
         /** Without line numbers: each copy begins where a range of the {@code try} ends. */
-        private Stream<Call> copyAt(AbstractInsnNode exit, List<Call> marked) {
-            List<Call> next =
-                    between(exit, instructions.getLast()).limit(marked.size()).toList();
+        private Stream<Call> copyAt(int exit, List<Call> marked) {
+            List<Call> next = callsFrom(exit).limit(marked.size()).toList();
             return next.stream()
                             .map(Call::key)
                             .toList()
@@ -252,29 +204,40 @@ final class CallSites {
         }
 
         /** Where the handler throws its exception again; if it never does, its first jump or exit. */
-        private static AbstractInsnNode endOfHandler(AbstractInsnNode handler) {
-            if (ResultUse.after(handler) instanceof VarInsnNode store) {
-                for (AbstractInsnNode next = store.getNext(); next != null; next = next.getNext()) {
-                    if (next instanceof VarInsnNode use && use.var == store.var) {
-                        if (use.getOpcode() == Opcodes.ALOAD) {
-                            return use;
+        private int endOfHandler(int handler) {
+            Op store = code.firstFrom(handler);
+            int exception = variableOf(store);
+            if (store != null && exception != NO_VARIABLE) {
+                for (Op next : code.opsFrom(store.offset() + 1)) {
+                    if (variableOf(next) == exception) {
+                        if (next.instruction() instanceof LoadInstruction load
+                                && load.typeKind() == TypeKind.REFERENCE) {
+                            return next.offset();
                         }
                         break;
                     }
                 }
             }
-            for (AbstractInsnNode next = handler; next != null; next = next.getNext()) {
-                if (ResultUse.returns(next) || next.getOpcode() == Opcodes.ATHROW || next.getOpcode() == Opcodes.GOTO) {
-                    return next;
+            for (Op next : code.opsFrom(handler)) {
+                if (next.instruction() instanceof ReturnInstruction
+                        || next.opcode() == Opcode.ATHROW
+                        || next.jump() != null) {
+                    return next.offset();
                 }
             }
             return handler;
         }
 
-        private Stream<Call> between(AbstractInsnNode start, AbstractInsnNode end) {
-            return calls.stream()
-                    .filter(call -> instructions.indexOf(call.instruction()) > instructions.indexOf(start)
-                            && instructions.indexOf(call.instruction()) < instructions.indexOf(end));
+        /** The local variable that the instruction loads or stores. */
+        private static int variableOf(@Nullable Op op) {
+            if (op != null && op.instruction() instanceof LoadInstruction load) {
+                return load.slot();
+            }
+            return op != null && op.instruction() instanceof StoreInstruction store ? store.slot() : NO_VARIABLE;
+        }
+
+        private Stream<Call> callsFrom(int offset) {
+            return calls.stream().filter(call -> call.op().offset() >= offset);
         }
     }
 }

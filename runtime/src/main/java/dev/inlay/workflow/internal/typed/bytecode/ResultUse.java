@@ -1,15 +1,19 @@
 package dev.inlay.workflow.internal.typed.bytecode;
 
+import dev.inlay.internal.bytecode.MethodCode;
+import dev.inlay.internal.bytecode.MethodCode.Op;
+import dev.inlay.internal.bytecode.MethodRef;
+import java.lang.classfile.Opcode;
+import java.lang.classfile.TypeKind;
+import java.lang.classfile.instruction.FieldInstruction;
+import java.lang.classfile.instruction.LoadInstruction;
+import java.lang.classfile.instruction.ReturnInstruction;
+import java.lang.classfile.instruction.StoreInstruction;
+import java.lang.constant.ClassDesc;
+import java.lang.constant.ConstantDescs;
+import java.util.Objects;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
-import org.objectweb.asm.Opcodes;
-import org.objectweb.asm.Type;
-import org.objectweb.asm.tree.AbstractInsnNode;
-import org.objectweb.asm.tree.FieldInsnNode;
-import org.objectweb.asm.tree.JumpInsnNode;
-import org.objectweb.asm.tree.MethodInsnNode;
-import org.objectweb.asm.tree.MethodNode;
-import org.objectweb.asm.tree.VarInsnNode;
 
 /** What a method does after a call. With any use but {@link #OTHER}, the call is a tail call: the method can return before the result is known. */
 public enum ResultUse {
@@ -23,9 +27,9 @@ public enum ResultUse {
     /** Ends the search in an endless loop. */
     private static final int MAX_INSTRUCTIONS = 32;
 
-    private static final Set<String> UNWRAPPING = Set.of(
-            "reactor/core/publisher/Mono.block()Ljava/lang/Object;",
-            "java/util/concurrent/CompletableFuture.join()Ljava/lang/Object;");
+    private static final Set<MethodRef> UNWRAPPING = Set.of(
+            new MethodRef("reactor/core/publisher/Mono", "block", "()Ljava/lang/Object;"),
+            new MethodRef("java/util/concurrent/CompletableFuture", "join", "()Ljava/lang/Object;"));
 
     /** This use, followed by another one. */
     ResultUse then(ResultUse next) {
@@ -36,65 +40,63 @@ public enum ResultUse {
     }
 
     /** For a call that no exception handler covers. */
-    static ResultUse of(MethodInsnNode call, MethodNode method) {
-        Type value = Type.getReturnType(call.desc);
-        ResultUse use = value.getSort() == Type.VOID ? DISCARDED : RETURNED;
-        AbstractInsnNode next = after(call);
-        for (int count = 0; next != null && count < MAX_INSTRUCTIONS; count++, next = after(next)) {
-            int opcode = next.getOpcode();
-            if (returns(next)) {
+    static ResultUse of(Op call, MethodCode code) {
+        ClassDesc value = Objects.requireNonNull(call.callee()).returnType();
+        ResultUse use = value.equals(ConstantDescs.CD_void) ? DISCARDED : RETURNED;
+        Op next = code.after(call);
+        for (int count = 0; next != null && count < MAX_INSTRUCTIONS; count++) {
+            Opcode opcode = next.opcode();
+            MethodRef callee = next.callee();
+            Integer jump = next.jump();
+            Op following = code.after(next);
+            if (next.instruction() instanceof ReturnInstruction) {
                 // A byte becomes an int without an instruction.
-                return use == DISCARDED || opcode == Opcodes.ARETURN || value.equals(Type.getReturnType(method.desc))
+                return use == DISCARDED
+                                || opcode == Opcode.ARETURN
+                                || value.equals(code.method().returnType())
                         ? use
                         : OTHER;
-            } else if (opcode == Opcodes.GOTO) {
-                next = ((JumpInsnNode) next).label;
+            } else if (jump != null) {
+                following = code.firstFrom(jump);
             } else if (use == DISCARDED) {
                 if (!isNullOrUnit(next)) {
                     return OTHER;
                 }
-            } else if (opcode == Opcodes.POP || opcode == Opcodes.POP2) {
+            } else if (opcode == Opcode.POP || opcode == Opcode.POP2) {
                 use = use.then(DISCARDED);
-            } else if (next instanceof MethodInsnNode other
-                    && UNWRAPPING.contains(other.owner + "." + other.name + other.desc)) {
+            } else if (callee != null && UNWRAPPING.contains(callee)) {
                 use = use.then(UNWRAPPED);
-            } else if (next instanceof VarInsnNode store
-                    && opcode == value.getOpcode(Opcodes.ISTORE)
-                    && after(store) instanceof VarInsnNode load
-                    && load.getOpcode() == value.getOpcode(Opcodes.ILOAD)
-                    && load.var == store.var) {
-                next = load;
-            } else if (opcode != Opcodes.CHECKCAST && !boxes(next, value)) {
+            } else if (following != null && storesAndLoads(next, following, value)) {
+                following = code.after(following);
+            } else if (opcode != Opcode.CHECKCAST && !boxes(callee, value)) {
                 return OTHER;
             }
+            next = following;
         }
         return OTHER;
     }
 
-    static boolean returns(AbstractInsnNode instruction) {
-        return instruction.getOpcode() >= Opcodes.IRETURN && instruction.getOpcode() <= Opcodes.RETURN;
+    private static boolean storesAndLoads(Op first, Op second, ClassDesc value) {
+        TypeKind kind = TypeKind.from(value).asLoadable();
+        return first.instruction() instanceof StoreInstruction store
+                && store.typeKind() == kind
+                && second.instruction() instanceof LoadInstruction load
+                && load.typeKind() == kind
+                && load.slot() == store.slot();
     }
 
-    /** Skips labels and line numbers. */
-    static @Nullable AbstractInsnNode after(AbstractInsnNode instruction) {
-        AbstractInsnNode next = instruction.getNext();
-        while (next != null && next.getOpcode() <= Opcodes.NOP) {
-            next = next.getNext();
-        }
-        return next;
+    private static boolean isNullOrUnit(Op op) {
+        return op.opcode() == Opcode.ACONST_NULL
+                || (op.instruction() instanceof FieldInstruction field
+                        && field.owner().name().equalsString("kotlin/Unit"));
     }
 
-    private static boolean isNullOrUnit(AbstractInsnNode instruction) {
-        return instruction.getOpcode() == Opcodes.ACONST_NULL
-                || (instruction instanceof FieldInsnNode field && field.owner.equals("kotlin/Unit"));
-    }
-
-    private static boolean boxes(AbstractInsnNode instruction, Type value) {
-        return value.getSort() < Type.ARRAY
-                && instruction instanceof MethodInsnNode call
-                && call.name.equals("valueOf")
-                && call.owner.startsWith("java/lang/")
-                && !call.owner.equals("java/lang/String")
-                && call.desc.startsWith("(" + value.getDescriptor() + ")");
+    private static boolean boxes(@Nullable MethodRef callee, ClassDesc value) {
+        return value.isPrimitive()
+                && callee != null
+                && callee.name().equals("valueOf")
+                && callee.owner().startsWith("java/lang/")
+                && !callee.owner().equals("java/lang/String")
+                && callee.descriptor().startsWith("(" + value.descriptorString() + ")");
     }
 }

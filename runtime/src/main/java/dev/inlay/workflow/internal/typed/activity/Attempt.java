@@ -28,7 +28,7 @@ import reactor.core.publisher.Mono;
 /** One attempt of an activity in this instance, with its timeouts and heartbeats. Thread-safe. */
 public final class Attempt implements ActivityContext {
 
-    private static final ThreadLocal<@Nullable Attempt> CURRENT = new ThreadLocal<>();
+    private static final ScopedValue<Attempt> CURRENT = ScopedValue.newInstance();
 
     private static final String OVER = "the attempt is over, because of a cancellation, a timeout or a shutdown";
 
@@ -66,24 +66,15 @@ public final class Attempt implements ActivityContext {
 
     /** See {@link ActivityContext#current}. */
     public static Attempt current() {
-        Attempt attempt = CURRENT.get();
-        if (attempt == null) {
-            throw new IllegalStateException(
-                    "this thread is not in an activity (expected: a method of an @Activities bean that a workflow has called; a reactive one asks before it returns)");
-        }
-        return attempt;
+        return CURRENT.orElseThrow(
+                () -> new IllegalStateException(
+                        "this thread is not in an activity (expected: a method of an @Activities bean that a workflow has called; a reactive one asks before it returns)"));
     }
 
     /** Calls the method of the activity. */
     @Nullable Object invoke(Object bean, @Nullable Object[] arguments) throws Exception {
         hasInvoked = true;
-        Attempt outer = CURRENT.get();
-        CURRENT.set(this);
-        try {
-            return method.signature().invoke(bean, arguments);
-        } finally {
-            CURRENT.set(outer);
-        }
+        return ScopedValue.where(CURRENT, this).call(() -> method.signature().invoke(bean, arguments));
     }
 
     /** Otherwise a result is the one that an earlier attempt has committed. */

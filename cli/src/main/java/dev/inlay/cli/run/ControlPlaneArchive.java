@@ -23,9 +23,9 @@ final class ControlPlaneArchive {
         builder.environment().put("INLAY_RUN_CLASS_LIST", classes.toString());
         Process process = builder.start();
         Path java = Path.of(System.getProperty("java.home"), "bin", "java");
+        List<String> options = List.of("-XX:+UseSerialGC", "--enable-native-access=ALL-UNNAMED");
         new ClassRecording(process.toHandle(), classes, ClassRecording.USUAL_QUIET_PERIOD)
-                .archiveWhenQuiet(
-                        new JavaCommand(java, "", List.of("-XX:+UseSerialGC"), target.jar(), List.of()), target);
+                .archiveWhenQuiet(new JavaCommand(java, "", options, target.jar(), List.of()), target);
         return process;
     }
 }

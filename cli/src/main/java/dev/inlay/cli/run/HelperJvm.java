@@ -77,7 +77,7 @@ final class HelperJvm {
                 "-XX:SharedArchiveFile=" + unfinished,
                 "-XX:TieredStopAtLevel=1",
                 "-Xlog:disable"));
-        line.addAll(command.memoryOptions());
+        line.addAll(command.archiveOptions());
         line.addAll(List.of("-jar", copy.jar().toString()));
         start(line);
     }

@@ -49,7 +49,7 @@ final class JarCache {
     Copy copyOf(BootJar jar, JavaCommand command) throws IOException {
         String name = String.valueOf(jar.file().getFileName());
         String key = BootJar.hash(String.join(
-                "\n", jar.file().toString(), jar.contents(), command.runtime(), "" + command.memoryOptions()));
+                "\n", jar.file().toString(), jar.contents(), command.runtime(), "" + command.archiveOptions()));
         Path entry = folder.resolve(name.replaceFirst("\\.jar$", "") + "-" + key);
         lock(entry);
         Path extracted = entry.resolve("extracted");

@@ -20,8 +20,9 @@ record JavaCommand(Path java, String runtime, List<String> options, Path jar, Li
     private static final Pattern OWN_ARCHIVE =
             Pattern.compile("-Xshare.*|-XX:.*(Archive|ClassList|AOT).*|-Djarmode=.*");
 
-    /** Options on which the layout of objects in memory depends, and with it whether an archive can be used. */
-    private static final Pattern MEMORY_LAYOUT = Pattern.compile("-XX:[+-]Use\\w+|-Xmx\\w+");
+    /** The JVM uses an archive, or its graph of modules, only if these options were the same at its making. */
+    private static final Pattern ARCHIVE_OPTION =
+            Pattern.compile("-XX:[+-]Use\\w+|-Xmx\\w+|--enable-native-access=ALL-UNNAMED");
 
     /**
      * Returns the command of an application, if it has this form, its Java is a HotSpot JVM, and its options do not
@@ -61,9 +62,9 @@ record JavaCommand(Path java, String runtime, List<String> options, Path jar, Li
         return true;
     }
 
-    List<String> memoryOptions() {
+    List<String> archiveOptions() {
         return options.stream()
-                .filter(option -> MEMORY_LAYOUT.matcher(option).matches())
+                .filter(option -> ARCHIVE_OPTION.matcher(option).matches())
                 .toList();
     }
 

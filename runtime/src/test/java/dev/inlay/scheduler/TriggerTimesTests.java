@@ -73,7 +73,7 @@ class TriggerTimesTests {
     }
 
     @ParameterizedTest
-    @CsvSource(nullValues = "-", textBlock = """
+    @CsvSource(nullValues = "-", quoteCharacter = '"', textBlock = """
                     -, -, -, -, a job must have a schedule or a due time
                     -, 5s, -, 2, a job must have a schedule to repeat
                     -, 5s, 10s, -, a job must have a schedule to have a TTL

@@ -79,7 +79,7 @@ class SidecarModulesTests {
         STARTED.push(mongo);
         ServerSetup smtp = new ServerSetup(FreePorts.find(), "127.0.0.1", ServerSetup.PROTOCOL_SMTP);
         smtp.setServerStartupTimeout(Calls.TIMEOUT.toMillis());
-        mail = new GreenMail(smtp);
+        mail = new GreenMail(smtp.startTlsEnabled(false));
         mail.setUser("shop@example.com", "shop", "secret");
         mail.start();
         STARTED.push(mail::stop);

@@ -105,7 +105,7 @@ class SmtpBindingTests extends OutputBindingKit {
     private static ServerSetup setup() {
         ServerSetup setup = new ServerSetup(PORT, "127.0.0.1", ServerSetup.PROTOCOL_SMTP);
         setup.setServerStartupTimeout(Calls.TIMEOUT.toMillis());
-        return setup;
+        return setup.startTlsEnabled(false);
     }
 
     @BeforeAll

@@ -20,7 +20,7 @@ import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLSocket;
 import javax.net.ssl.SSLSocketFactory;
 
-/** Gives a plain SMTP server TLS with a certificate for 127.0.0.1. GreenMail has no STARTTLS, and only a certificate of its own. */
+/** Gives a plain SMTP server TLS with a certificate for 127.0.0.1. GreenMail has only a certificate of its own. */
 final class TlsFront implements AutoCloseable {
 
     static final TestCertificate CERTIFICATE = TestCertificate.create();

@@ -65,12 +65,10 @@
     <!-- What the libraries declare, and so what Spring Boot 3.5 gets, which manages neither: decision 0002. -->
     <oldest-grpc.version>1.80.0</oldest-grpc.version>
     <oldest-protobuf.version>3.25.8</oldest-protobuf.version>
-    <dapr-autogen.version>1.17.1</dapr-autogen.version>
-    <dapr-sdk.version>1.17.1</dapr-sdk.version>
-    <!-- The only version for dapr-sdk 1.17 in Maven's repository. -->
+    <dapr-sdk.version>1.19.0</dapr-sdk.version>
+    <!-- The last versions of these two in Maven's repository. -->
     <dapr-sdk-actors.version>1.17.0-rc-4</dapr-sdk-actors.version>
-    <!-- The last version in Maven's repository. -->
-    <dapr-sdk-springboot.version>1.16.1</dapr-sdk-springboot.version>
+    <dapr-sdk-springboot.version>1.17.0</dapr-sdk-springboot.version>
     <resilience4j.version>2.4.0</resilience4j.version>
     <cel.version>0.6.1</cel.version>
     <asm.version>9.9.1</asm.version>
@@ -164,7 +162,7 @@
       <dependency>
         <groupId>io.dapr</groupId>
         <artifactId>dapr-sdk-autogen</artifactId>
-        <version>${dapr-autogen.version}</version>
+        <version>${dapr-sdk.version}</version>
       </dependency>
       <dependency>
         <groupId>io.dapr</groupId>

@@ -75,13 +75,6 @@
                   <zipfileset src="${io.dapr:dapr-sdk-autogen:jar}" includes="dapr/**/*.proto"/>
                   <filterchain>
                     <replacestring from='"io.dapr.v1"' to='"dev.inlay.protocol.internal.api"'/>
-                    <!-- Fields of Dapr 1.19 that change what a request means. Once dapr-sdk-autogen has them, protoc reports duplicates. -->
-                    <tokenfilter>
-                      <replaceregex pattern="^message (Get|Terminate|Pause|Resume|Purge)WorkflowRequest \{" replace="\0 optional string app_id = 3;"/>
-                      <replaceregex pattern="^message RaiseEventWorkflowRequest \{" replace="\0 optional string app_id = 5;"/>
-                      <replaceregex pattern="^message StartWorkflowRequest \{" replace="\0 optional string app_id = 6;"/>
-                      <replaceregex pattern="^message ConversationRequestAlpha2 \{" replace="\0 optional int64 max_tokens = 12;"/>
-                    </tokenfilter>
                   </filterchain>
                 </copy>
               </target>
@@ -112,6 +105,12 @@
                   <groupId>com.google.protobuf</groupId>
                   <artifactId>protobuf-java</artifactId>
                   <version>${oldest-protobuf.version}</version>
+                </importDependency>
+                <importDependency>
+                  <!-- For google/rpc/status.proto, in the version that grpc-protobuf brings. -->
+                  <groupId>com.google.api.grpc</groupId>
+                  <artifactId>proto-google-common-protos</artifactId>
+                  <version>2.63.2</version>
                 </importDependency>
               </importDependencies>
             </configuration>

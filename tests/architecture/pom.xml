@@ -168,4 +168,17 @@
       <scope>test</scope>
     </dependency>
   </dependencies>
+
+  <build>
+    <plugins>
+      <plugin>
+        <groupId>org.apache.maven.plugins</groupId>
+        <artifactId>maven-surefire-plugin</artifactId>
+        <configuration>
+          <!-- ArchUnit's model of all classes needs about 1 GB. In a smaller heap, each test class imports them again. -->
+          <argLine>${surefire.jvm} -Xms2g -Xmx2g</argLine>
+        </configuration>
+      </plugin>
+    </plugins>
+  </build>
 </project>

@@ -14,6 +14,8 @@
   <properties>
     <!-- The one that Spring Boot manages. An imported BOM does not pass it on to plugins. -->
     <kotlin.version>2.4.21</kotlin.version>
+    <!-- The daemon would outlive the build by hours. -->
+    <kotlin.compiler.daemon>false</kotlin.compiler.daemon>
   </properties>
 
   <dependencies>

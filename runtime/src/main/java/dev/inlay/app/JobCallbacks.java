@@ -8,6 +8,7 @@ import dev.inlay.message.InvokeRequest;
 import dev.inlay.message.MessageBody;
 import dev.inlay.message.MessageHeaders;
 import dev.inlay.protocol.internal.api.AppCallbackAlphaGrpc;
+import dev.inlay.protocol.internal.api.AppCallbackGrpc;
 import dev.inlay.protocol.internal.api.CommonProtos.HTTPExtension;
 import dev.inlay.protocol.internal.api.DaprAppCallbackProtos.JobEventRequest;
 import dev.inlay.protocol.internal.api.DaprAppCallbackProtos.JobEventResponse;
@@ -28,11 +29,7 @@ public final class JobCallbacks {
     private static final MethodDescriptor<JobEventRequest, JobEventResponse> ALPHA =
             AppCallbackAlphaGrpc.getOnJobEventAlpha1Method();
 
-    /** The stable name of the same method, which the generated classes do not have yet. */
-    private static final MethodDescriptor<JobEventRequest, JobEventResponse> STABLE = ALPHA.toBuilder()
-            .setFullMethodName("dapr.proto.runtime.v1.AppCallback/OnJobEvent")
-            .setSchemaDescriptor(null)
-            .build();
+    private static final MethodDescriptor<JobEventRequest, JobEventResponse> STABLE = AppCallbackGrpc.getOnJobEventMethod();
 
     private JobCallbacks() {}
 

@@ -9,15 +9,16 @@ import com.google.protobuf.ByteString;
 import com.google.protobuf.BytesValue;
 import com.google.protobuf.InvalidProtocolBufferException;
 import dev.inlay.grpc.ReactiveCalls;
-import dev.inlay.protocol.runtime.v1.SubscribeActorEventsRequestAlpha1;
-import dev.inlay.protocol.runtime.v1.SubscribeActorEventsRequestDeactivateResponseAlpha1;
-import dev.inlay.protocol.runtime.v1.SubscribeActorEventsRequestFailedAlpha1;
-import dev.inlay.protocol.runtime.v1.SubscribeActorEventsRequestInitialAlpha1;
-import dev.inlay.protocol.runtime.v1.SubscribeActorEventsRequestInvokeResponseAlpha1;
-import dev.inlay.protocol.runtime.v1.SubscribeActorEventsRequestReminderResponseAlpha1;
-import dev.inlay.protocol.runtime.v1.SubscribeActorEventsResponseAlpha1;
-import dev.inlay.protocol.runtime.v1.SubscribeActorEventsResponseAlpha1.ResponseTypeCase;
-import dev.inlay.protocol.runtime.v1.SubscribeActorEventsResponseInvokeRequestAlpha1;
+import dev.inlay.protocol.internal.api.DaprGrpc;
+import dev.inlay.protocol.internal.api.DaprActorsProtos.SubscribeActorEventsRequestAlpha1;
+import dev.inlay.protocol.internal.api.DaprActorsProtos.SubscribeActorEventsRequestDeactivateResponseAlpha1;
+import dev.inlay.protocol.internal.api.DaprActorsProtos.SubscribeActorEventsRequestFailedAlpha1;
+import dev.inlay.protocol.internal.api.DaprActorsProtos.SubscribeActorEventsRequestInitialAlpha1;
+import dev.inlay.protocol.internal.api.DaprActorsProtos.SubscribeActorEventsRequestInvokeResponseAlpha1;
+import dev.inlay.protocol.internal.api.DaprActorsProtos.SubscribeActorEventsRequestReminderResponseAlpha1;
+import dev.inlay.protocol.internal.api.DaprActorsProtos.SubscribeActorEventsResponseAlpha1;
+import dev.inlay.protocol.internal.api.DaprActorsProtos.SubscribeActorEventsResponseAlpha1.ResponseTypeCase;
+import dev.inlay.protocol.internal.api.DaprActorsProtos.SubscribeActorEventsResponseInvokeRequestAlpha1;
 import io.dapr.v1.DaprActorsProtos.ExecuteActorStateTransactionRequest;
 import io.dapr.v1.DaprActorsProtos.GetActorStateRequest;
 import io.dapr.v1.DaprActorsProtos.GetActorStateResponse;
@@ -91,18 +92,6 @@ class ActorStreamTests {
     /** Hosts actors that count their calls in their state. */
     private final class CounterApplication {
 
-        private static final MethodDescriptor<SubscribeActorEventsRequestAlpha1, SubscribeActorEventsResponseAlpha1>
-                SUBSCRIBE =
-                        MethodDescriptor
-                                .<SubscribeActorEventsRequestAlpha1, SubscribeActorEventsResponseAlpha1>newBuilder()
-                                .setType(MethodDescriptor.MethodType.BIDI_STREAMING)
-                                .setFullMethodName("dapr.proto.runtime.v1.Dapr/SubscribeActorEventsAlpha1")
-                                .setRequestMarshaller(
-                                        ProtoUtils.marshaller(SubscribeActorEventsRequestAlpha1.getDefaultInstance()))
-                                .setResponseMarshaller(
-                                        ProtoUtils.marshaller(SubscribeActorEventsResponseAlpha1.getDefaultInstance()))
-                                .build();
-
         private final Sinks.Many<SubscribeActorEventsRequestAlpha1> responses =
                 Sinks.many().unicast().onBackpressureBuffer();
         private final BlockingQueue<SubscribeActorEventsResponseAlpha1> received = new LinkedBlockingQueue<>();
@@ -112,7 +101,7 @@ class ActorStreamTests {
             send(SubscribeActorEventsRequestAlpha1.newBuilder()
                     .setInitialRequest(SubscribeActorEventsRequestInitialAlpha1.newBuilder()
                             .addEntities(TYPE)));
-            stream = ReactiveCalls.bidirectional(channel, SUBSCRIBE, responses.asFlux())
+            stream = ReactiveCalls.bidirectional(channel, DaprGrpc.getSubscribeActorEventsAlpha1Method(), responses.asFlux())
                     .subscribe(this::receive, error -> {});
             next(ResponseTypeCase.INITIAL_RESPONSE);
         }

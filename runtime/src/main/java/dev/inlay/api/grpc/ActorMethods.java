@@ -107,7 +107,7 @@ final class ActorMethods implements GrpcBlock {
                 .add(group, DaprGrpc.getGetActorReminderMethod(), handlers.of(this::getReminder))
                 .add(
                         new ApiGroup("actors", "v1.0-alpha1"),
-                        ActorStream.METHOD,
+                        DaprGrpc.getSubscribeActorEventsAlpha1Method(),
                         ActorStream.handler(registry, this::canHostByStream));
     }
 

@@ -3,12 +3,12 @@ package dev.inlay.api.grpc;
 import com.google.protobuf.Duration;
 import dev.inlay.actor.ActorRegistry;
 import dev.inlay.actor.ActorType;
-import dev.inlay.protocol.runtime.v1.ActorEntityConfig;
-import dev.inlay.protocol.runtime.v1.ActorReentrancyConfig;
-import dev.inlay.protocol.runtime.v1.SubscribeActorEventsRequestAlpha1;
-import dev.inlay.protocol.runtime.v1.SubscribeActorEventsRequestInitialAlpha1;
-import dev.inlay.protocol.runtime.v1.SubscribeActorEventsResponseAlpha1;
-import dev.inlay.protocol.runtime.v1.SubscribeActorEventsResponseInitialAlpha1;
+import dev.inlay.protocol.internal.api.DaprActorsProtos.ActorEntityConfig;
+import dev.inlay.protocol.internal.api.DaprActorsProtos.ActorReentrancyConfig;
+import dev.inlay.protocol.internal.api.DaprActorsProtos.SubscribeActorEventsRequestAlpha1;
+import dev.inlay.protocol.internal.api.DaprActorsProtos.SubscribeActorEventsRequestInitialAlpha1;
+import dev.inlay.protocol.internal.api.DaprActorsProtos.SubscribeActorEventsResponseAlpha1;
+import dev.inlay.protocol.internal.api.DaprActorsProtos.SubscribeActorEventsResponseInitialAlpha1;
 import io.grpc.MethodDescriptor;
 import io.grpc.ServerCallHandler;
 import io.grpc.Status;
@@ -29,15 +29,6 @@ import reactor.core.Disposables;
  * exist as long as the call.
  */
 final class ActorStream implements StreamObserver<SubscribeActorEventsRequestAlpha1> {
-
-    static final MethodDescriptor<SubscribeActorEventsRequestAlpha1, SubscribeActorEventsResponseAlpha1> METHOD =
-            MethodDescriptor.<SubscribeActorEventsRequestAlpha1, SubscribeActorEventsResponseAlpha1>newBuilder()
-                    .setType(MethodDescriptor.MethodType.BIDI_STREAMING)
-                    .setFullMethodName("dapr.proto.runtime.v1.Dapr/SubscribeActorEventsAlpha1")
-                    .setRequestMarshaller(ProtoUtils.marshaller(SubscribeActorEventsRequestAlpha1.getDefaultInstance()))
-                    .setResponseMarshaller(
-                            ProtoUtils.marshaller(SubscribeActorEventsResponseAlpha1.getDefaultInstance()))
-                    .build();
 
     private final ActorRegistry registry;
     private final boolean isAllowed;

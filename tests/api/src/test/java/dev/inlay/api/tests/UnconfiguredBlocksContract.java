@@ -125,7 +125,9 @@ abstract class UnconfiguredBlocksContract {
         return DaprGrpc.getServiceDescriptor().getMethods().stream()
                 .map(MethodDescriptor::getBareMethodName)
                 .map(Objects::requireNonNull)
-                .filter(name -> name.contains("Actor") || name.contains("Workflow"));
+                .filter(name -> name.contains("Actor") || name.contains("Workflow"))
+                // Inlay reads timers only over HTTP, and the stream is for applications that speak gRPC.
+                .filter(name -> !List.of("GetActorTimer", "ListActorTimers", "SubscribeActorEventsAlpha1").contains(name));
     }
 
     @ParameterizedTest

@@ -12,6 +12,8 @@ actor-state Cart/state:
           fields:
             name: String
             price: int
+          required:
+          - price
 actor-state Offer/state:
   value:
     fields:
@@ -20,6 +22,8 @@ actor-state Offer/state:
           fields:
             name: String
             price: int
+          required:
+          - price
 actor-state Offer/total:
   value: Integer
 job expire-*:
@@ -31,21 +35,29 @@ job overdue-*:
     fields:
       amount: int
       id: String
+    required:
+    - amount
 listener pubsub/orders:
   value:
     fields:
       amount: int
       product: String
+    required:
+    - amount
 listener pubsub/payments:
   value:
     fields:
       cents: int
       order: String
+    required:
+    - cents
 listener pubsub/payments if event.type == "refused":
   value:
     fields:
       cents: int
       order: String
+    required:
+    - cents
 listener pubsub/refunds: {}
 listener pubsub/visits:
   value:
@@ -58,6 +70,8 @@ reminder Offer/offer:
     fields:
       name: String
       price: int
+    required:
+    - price
 schedule Digests.send: {}
 schedule ReportJob.cleanUp: {}
 schedule report: {}
@@ -74,6 +88,8 @@ task Payouts.notPaid:
         stackTrace: String
         task: String
         type: String
+      required:
+      - attempts
 task Payouts.pay:
   parameters:
     invoice: long

@@ -71,7 +71,6 @@
     <dapr-sdk-springboot.version>1.17.0</dapr-sdk-springboot.version>
     <resilience4j.version>2.4.0</resilience4j.version>
     <cel.version>0.6.1</cel.version>
-    <asm.version>9.9.1</asm.version>
     <cron-utils.version>9.2.1</cron-utils.version>
     <nimbus-jose-jwt.version>10.11.2</nimbus-jose-jwt.version>
     <oauth2-oidc-sdk.version>11.39.1</oauth2-oidc-sdk.version>
@@ -117,10 +116,10 @@
     <protobuf-plugin.version>5.1.14</protobuf-plugin.version>
 
     <excludedGroups>slow</excludedGroups>
-    <surefire.blockhound>-Djdk.attach.allowAttachSelf=true -XX:+EnableDynamicAgentLoading -XX:+AllowRedefinitionToAddDeleteMethods</surefire.blockhound>
+    <surefire.blockhound>-Djdk.attach.allowAttachSelf=true -XX:+EnableDynamicAgentLoading -XX:+AllowRedefinitionToAddDeleteMethods -Dreactor.blockhound.shaded.net.bytebuddy.safe=true</surefire.blockhound>
     <!-- Most run for seconds: what the second compiler costs does not come back, and loading classes should cause no full GC.
          The smoke tests verify the bytecode. -->
-    <surefire.jvm>-Xmx1g -XX:MetaspaceSize=256m -XX:+UseSerialGC -XX:TieredStopAtLevel=1 -XX:+IgnoreUnrecognizedVMOptions -XX:+UseTransparentHugePages -Xshare:auto -XX:-PrintWarnings -XX:+UnlockDiagnosticVMOptions -XX:-BytecodeVerificationRemote</surefire.jvm>
+    <surefire.jvm>--enable-native-access=ALL-UNNAMED -Xmx1g -XX:MetaspaceSize=256m -XX:+UseSerialGC -XX:TieredStopAtLevel=1 -XX:+IgnoreUnrecognizedVMOptions -XX:+UseTransparentHugePages -Xshare:auto -XX:-PrintWarnings -XX:+UnlockDiagnosticVMOptions -XX:-BytecodeVerificationRemote</surefire.jvm>
   </properties>
 
   <dependencyManagement>
@@ -198,16 +197,6 @@
         <groupId>org.projectnessie.cel</groupId>
         <artifactId>cel-standalone</artifactId>
         <version>${cel.version}</version>
-      </dependency>
-      <dependency>
-        <groupId>org.ow2.asm</groupId>
-        <artifactId>asm</artifactId>
-        <version>${asm.version}</version>
-      </dependency>
-      <dependency>
-        <groupId>org.ow2.asm</groupId>
-        <artifactId>asm-tree</artifactId>
-        <version>${asm.version}</version>
       </dependency>
       <dependency>
         <groupId>com.cronutils</groupId>

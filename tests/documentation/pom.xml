@@ -11,6 +11,11 @@
   <name>Inlay :: tests :: documentation</name>
   <description>The examples of the guides, and tests that the guides show nothing else</description>
 
+  <properties>
+    <!-- Also with -Pboot3, whose list lacks some of these libraries. -->
+    <spring-boot.version>${spring-boot4.version}</spring-boot.version>
+  </properties>
+
   <dependencies>
     <dependency>
       <groupId>dev.inlay</groupId>

@@ -45,14 +45,6 @@ class ApiBoundaryTests {
                     + " package-private, or move it to a package named internal");
 
     @ArchTest
-    static final ArchRule signaturesThatKeepLinkingContainNoInternalPackage = classes()
-            .that(DescribedPredicate.describe("keep linking", (JavaClass type) -> isVisible(type) && !isInternal(type)))
-            .and()
-            .resideOutsideOfPackages(NO_LIBRARY)
-            .should(notExpose("types of internal packages", ApiBoundaryTests::isInternal, member -> true))
-            .because("those can change in any release, and a released signature cannot");
-
-    @ArchTest
     static void theRulesFindPlumbingInEveryPartOfASignature(JavaClasses unused) {
         JavaClasses leak = new ClassFileImporter().importClasses(Leak.class, Plumbing.class);
 

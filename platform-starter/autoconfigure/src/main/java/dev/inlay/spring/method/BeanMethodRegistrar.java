@@ -118,7 +118,7 @@ public final class BeanMethodRegistrar
             if (annotations.has(type, kind.annotation())) {
                 annotatedMethods(type, kind.annotation()).keySet().stream()
                         .filter(method -> !isAdded(method, type))
-                        .forEach(method -> reportHidden(method, kind.annotation()));
+                        .forEach(method -> refuseHidden(method, kind.annotation()));
             }
         }
     }
@@ -129,15 +129,11 @@ public final class BeanMethodRegistrar
                         && known.getDeclaringClass().isAssignableFrom(type));
     }
 
-    /** With the other annotations, such a bean does not stop a released program. */
-    private static void reportHidden(Method method, Class<?> annotation) {
+    private static void refuseHidden(Method method, Class<?> annotation) {
         String problem = "The method " + method.getDeclaringClass().getSimpleName() + "." + method.getName() + " with @"
                 + annotation.getSimpleName()
                 + " would never run, because the class of its bean is not known at the start (cure: declare the bean with its class instead of an interface, or create it without @Lazy and without a FactoryBean)";
-        if (annotation == Durable.class) {
-            throw new IllegalStateException(problem);
-        }
-        LOG.warn(problem);
+        throw new IllegalStateException(problem);
     }
 
     /** Has no effect if other applications can call this one, since the calls have started then. */

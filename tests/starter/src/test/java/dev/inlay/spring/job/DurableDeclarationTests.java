@@ -148,17 +148,16 @@ class DurableDeclarationTests {
     static class HiddenJob {
         @Bean
         @Lazy
-        Object released() {
-            return new Released();
+        Object base() {
+            return new Base();
         }
     }
 
     @Test
-    void aJobThatTheTypeOfItsBeanHidesIsReported(CapturedOutput log) {
+    void aJobThatTheTypeOfItsBeanHidesIsRefused() {
         runner.withUserConfiguration(HiddenJob.class)
-                .run(context -> assertThat(context.getBean("released")).isInstanceOf(Released.class));
-
-        assertThat(log).contains("pay with @Job would never run");
+                .run(context -> assertThatThrownBy(() -> context.getBean("base"))
+                        .hasStackTraceContaining("Base.pay with @Job would never run"));
     }
 
     @Test

@@ -11,6 +11,6 @@ public interface ApplicationDatabase extends ApplicationConnections {
     /** Where the connection string comes from, for messages. */
     String origin();
 
-    /** Whether the properties alone are enough to connect, as they had to be for earlier releases. */
+    /** Whether the properties alone are enough to connect. */
     boolean hasConnectionString();
 }

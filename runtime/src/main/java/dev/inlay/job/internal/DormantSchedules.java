@@ -22,7 +22,7 @@ import reactor.core.publisher.Mono;
 
 /**
  * Keeps each {@link DormantSchedule} as the data of a job that is never due. With a job for each, instances do not overwrite each other's
- * records, and earlier releases leave them alone. Thread-safe.
+ * records. Thread-safe.
  */
 public final class DormantSchedules {
 

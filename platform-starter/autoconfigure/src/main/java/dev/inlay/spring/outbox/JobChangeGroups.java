@@ -14,7 +14,7 @@ import java.util.Set;
 /** Lets the changes of different jobs share a commit of the scheduler, although they have one key in the outbox. */
 final class JobChangeGroups {
 
-    /** In the metadata of a change that is in order only with the changes of its own job. Earlier releases ignore it. */
+    /** In the metadata of a change that is in order only with the changes of its own job. */
     private static final String ORDER_BY_JOB = "inlay-order-by-job";
 
     private JobChangeGroups() {}

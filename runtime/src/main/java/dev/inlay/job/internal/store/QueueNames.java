@@ -23,10 +23,10 @@ public final class QueueNames {
     /** There may be as many of these queues as tasks, so they sort after all that a release without them polls. */
     public static final String PARKED_FOR_KEY = "waiting:";
 
-    /** Each method has a queue of its failed triggers. Releases up to 29c4e4d7 do not look at these queues, and so evict nothing from them. */
+    /** Each method has a queue of its failed triggers. */
     private static final String FAILED = "failures:";
 
-    /** In those releases, the one queue of all failed triggers. In Redis, the prefix of an application follows. */
+    /** Releases up to 29c4e4d7 have stored this as the one queue of all failed triggers. In Redis, the prefix of an application follows. */
     public static final String FORMER_FAILED = "failed";
 
     private static final Pattern OF_FAILED = Pattern.compile(FAILED + "(.*?\\|\\|.*?\\|\\|)(.*)", Pattern.DOTALL);

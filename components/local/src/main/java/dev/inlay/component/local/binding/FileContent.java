@@ -65,7 +65,7 @@ final class FileContent {
         };
     }
 
-    /** Applications encode their bytes, because Dapr and released versions need that. So what an encoder writes is decoded. */
+    /** Applications encode their bytes, because Dapr needs that. So what an encoder writes is decoded. */
     private byte[] guessedFromBytes(byte[] data) {
         byte[] decoded = PaddedBase64.decode(data);
         if (decoded == null

@@ -19,7 +19,7 @@ public interface QueueActivities {
     ActivityMethod ENTER = ActivityMethod.named(QueueActivities.class, "enter");
     ActivityMethod LEAVE = ActivityMethod.named(QueueActivities.class, "leave");
 
-    /** Returns whether the workflow is admitted at once. The tasks of 89d4ba38 have no priority. */
+    /** Returns whether the workflow is admitted at once. The tasks that 89d4ba38 has stored have no priority. */
     @Activity(value = ReservedSteps.ENTER_QUEUE, attempts = Activity.UNLIMITED)
     Mono<Boolean> enter(
             String queueId, String ticketId, int concurrency, long intervalMicros, @Nullable Integer priority);

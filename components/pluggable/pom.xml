@@ -11,6 +11,26 @@
   <name>Inlay :: components :: pluggable</name>
   <description>Dapr's pluggable components: components that run as processes of their own</description>
 
+  <!-- The generated classes must link with what Spring Boot 3.5 gets: decision 0002. -->
+  <dependencyManagement>
+    <dependencies>
+      <dependency>
+        <groupId>io.grpc</groupId>
+        <artifactId>grpc-bom</artifactId>
+        <version>${oldest-grpc.version}</version>
+        <type>pom</type>
+        <scope>import</scope>
+      </dependency>
+      <dependency>
+        <groupId>com.google.protobuf</groupId>
+        <artifactId>protobuf-bom</artifactId>
+        <version>${oldest-protobuf.version}</version>
+        <type>pom</type>
+        <scope>import</scope>
+      </dependency>
+    </dependencies>
+  </dependencyManagement>
+
   <dependencies>
     <dependency>
       <groupId>dev.inlay</groupId>

@@ -236,6 +236,44 @@
       <properties>
         <skipTests>false</skipTests>
       </properties>
+      <!-- For LinkageTests: these are compiled with the clients that Spring Boot 4 manages. -->
+      <dependencies>
+        <dependency>
+          <groupId>dev.inlay</groupId>
+          <artifactId>inlay-component-kafka</artifactId>
+          <scope>test</scope>
+        </dependency>
+        <dependency>
+          <groupId>dev.inlay</groupId>
+          <artifactId>inlay-component-mongodb</artifactId>
+          <scope>test</scope>
+        </dependency>
+        <dependency>
+          <groupId>dev.inlay</groupId>
+          <artifactId>inlay-component-mqtt</artifactId>
+          <scope>test</scope>
+        </dependency>
+        <dependency>
+          <groupId>dev.inlay</groupId>
+          <artifactId>inlay-component-mysql</artifactId>
+          <scope>test</scope>
+        </dependency>
+        <dependency>
+          <groupId>dev.inlay</groupId>
+          <artifactId>inlay-component-rabbitmq</artifactId>
+          <scope>test</scope>
+        </dependency>
+        <dependency>
+          <groupId>dev.inlay</groupId>
+          <artifactId>inlay-component-smtp</artifactId>
+          <scope>test</scope>
+        </dependency>
+        <dependency>
+          <groupId>dev.inlay</groupId>
+          <artifactId>inlay-dashboard-pages</artifactId>
+          <scope>test</scope>
+        </dependency>
+      </dependencies>
     </profile>
   </profiles>
 </project>

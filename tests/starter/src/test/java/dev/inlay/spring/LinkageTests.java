@@ -9,6 +9,7 @@ import com.tngtech.archunit.core.importer.ClassFileImporter;
 import com.tngtech.archunit.core.importer.ImportOption.DoNotIncludeTests;
 import java.util.List;
 import java.util.Set;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
@@ -40,11 +41,19 @@ class LinkageTests {
                 // Methods as MethodHandle.invoke have the signature of the call.
                 .filter(target -> !target.getOwner().getPackageName().startsWith("java."))
                 .filter(target -> target.resolveMember().isEmpty())
+                // A call on an interface names that interface, also for a method of Object.
+                .filter(target -> !(target.getOwner().isInterface() && isOfObject(target)))
                 .map(CodeUnitAccessTarget::getFullName)
                 .filter(name -> !OPTIONAL.contains(name))
                 .distinct()
                 .toList();
 
         assertThat(missing).isEmpty();
+    }
+
+    private static boolean isOfObject(CodeUnitAccessTarget target) {
+        return Stream.of(Object.class.getMethods())
+                .anyMatch(method -> method.getName().equals(target.getName())
+                        && method.getParameterCount() == target.getRawParameterTypes().size());
     }
 }

@@ -40,6 +40,7 @@ class ApplicationWithoutDriver {
                 .properties(
                         "spring.application.name=shop",
                         "spring.r2dbc.url=" + arguments[0],
+                        "spring.autoconfigure.exclude=org.springframework.boot.jdbc.autoconfigure.DataSourceAutoConfiguration",
                         "inlay.isolated=true",
                         "inlay.components.statestore.type=state.postgresql",
                         "inlay.components.statestore.init-timeout=1m",

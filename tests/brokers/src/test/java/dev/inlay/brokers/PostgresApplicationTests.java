@@ -36,7 +36,7 @@ class PostgresApplicationTests {
     private static final String STORE = "inlay.components.statestore.type=state.postgresql";
     private static final String PATIENT = "inlay.components.statestore.init-timeout=1m";
     private static final String NO_JDBC =
-            "spring.autoconfigure.exclude=org.springframework.boot.autoconfigure.jdbc.DataSourceAutoConfiguration";
+            "spring.autoconfigure.exclude=org.springframework.boot.jdbc.autoconfigure.DataSourceAutoConfiguration";
 
     private static PostgresServer server;
 

@@ -810,6 +810,8 @@
         <groupId>com.diffplug.spotless</groupId>
         <artifactId>spotless-maven-plugin</artifactId>
         <configuration>
+          <!-- Files that are unchanged since this commit keep the layout of an older version of the formatter. -->
+          <ratchetFrom>b3e8a4e548af0e70e11d1442564938056a593b23</ratchetFrom>
           <upToDateChecking>
             <enabled>true</enabled>
           </upToDateChecking>

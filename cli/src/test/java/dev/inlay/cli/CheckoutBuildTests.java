@@ -139,8 +139,9 @@ class CheckoutBuildTests {
                 .toList();
         sh(BUILD, ALL);
 
-        assertThat(shared).isNotEmpty().allSatisfy(source -> assertThat(builtAfterAChangeOf(source))
-                .contains("cli"));
+        assertThat(shared)
+                .isNotEmpty()
+                .allSatisfy(source -> assertThat(builtAfterAChangeOf(source)).contains("cli"));
         assertThat(builtAfterAChangeOf("runtime/src/main/java/dev/inlay/state/A.java"))
                 .doesNotContain("cli");
     }

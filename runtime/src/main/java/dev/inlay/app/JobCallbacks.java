@@ -29,7 +29,8 @@ public final class JobCallbacks {
     private static final MethodDescriptor<JobEventRequest, JobEventResponse> ALPHA =
             AppCallbackAlphaGrpc.getOnJobEventAlpha1Method();
 
-    private static final MethodDescriptor<JobEventRequest, JobEventResponse> STABLE = AppCallbackGrpc.getOnJobEventMethod();
+    private static final MethodDescriptor<JobEventRequest, JobEventResponse> STABLE =
+            AppCallbackGrpc.getOnJobEventMethod();
 
     private JobCallbacks() {}
 

@@ -63,8 +63,7 @@ public sealed interface MetadataItem {
      * @param secretName the secret's name in the store
      * @param key the key in the secret; by default the secret's name
      */
-    record SecretKeyRef(String name, String secretName, String key) implements MetadataItem {
-    }
+    record SecretKeyRef(String name, String secretName, String key) implements MetadataItem {}
 
     /** A reference to an environment variable. */
     record EnvRef(String name, String variable) implements MetadataItem {}

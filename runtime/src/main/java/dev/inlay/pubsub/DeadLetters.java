@@ -131,9 +131,10 @@ final class DeadLetters {
         if (isEnabled() || handle == null || DeadLetterMetadata.isDeadLetter(message.metadata())) {
             return add(message, reason);
         }
-        return handle.whenReady().timeout(LIMIT, context.time().scheduler()).flatMap(broker -> addToOwnTopic(
-                        handle, broker, message, reason)
-                .flatMap(isKept -> isKept ? Mono.fromRunnable(this::logKept) : notKept(broker, reason, waits)));
+        return handle.whenReady()
+                .timeout(LIMIT, context.time().scheduler())
+                .flatMap(broker -> addToOwnTopic(handle, broker, message, reason)
+                        .flatMap(isKept -> isKept ? Mono.fromRunnable(this::logKept) : notKept(broker, reason, waits)));
     }
 
     private void logKept() {

@@ -192,8 +192,9 @@ class InternalPortMessagesTests {
         assertThat(response.grpc()).isNotNull().satisfies(outcome -> {
             assertThat(outcome.code()).isEqualTo(5);
             assertThat(outcome.message()).isEqualTo("no such order");
-            assertThat(outcome.details()).singleElement().satisfies(detail -> assertThat(detail.value())
-                    .containsExactly(1, 2));
+            assertThat(outcome.details())
+                    .singleElement()
+                    .satisfies(detail -> assertThat(detail.value()).containsExactly(1, 2));
         });
         assertThat(response.body().toBytes(1000).block(LIMIT))
                 .asString(StandardCharsets.UTF_8)

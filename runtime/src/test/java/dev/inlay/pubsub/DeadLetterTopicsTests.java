@@ -104,9 +104,11 @@ class DeadLetterTopicsTests implements BrokerUnderTest {
         new DeadLetters(ORDERS, new Publisher(context), context)
                 .add(waiting.get(0), "status\r\n500")
                 .block(LIMIT);
-        assertThat(published).singleElement().satisfies(letter -> assertThat(letter.metadata())
-                .containsEntry("deadLetterReason", "status 500")
-                .containsEntry("partitionKey", "7"));
+        assertThat(published)
+                .singleElement()
+                .satisfies(letter -> assertThat(letter.metadata())
+                        .containsEntry("deadLetterReason", "status 500")
+                        .containsEntry("partitionKey", "7"));
     }
 
     @Test

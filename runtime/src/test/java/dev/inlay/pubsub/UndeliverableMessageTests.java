@@ -80,8 +80,7 @@ class UndeliverableMessageTests extends PubsubFixture {
 
     private static OwnDeadLetterTopic topicOf(String source, TimeSource time) {
         return new OwnDeadLetterTopic(
-                new Subscription("pubsub", source, List.of(), "", Map.of(), Subscription.Type.PROGRAMMATIC),
-                time);
+                new Subscription("pubsub", source, List.of(), "", Map.of(), Subscription.Type.PROGRAMMATIC), time);
     }
 
     @ParameterizedTest
@@ -131,8 +130,7 @@ class UndeliverableMessageTests extends PubsubFixture {
 
         assertThat(mail.repeat(10_002).filter(isKept -> isKept).count().block(LIMIT))
                 .isEqualTo(10_000);
-        assertThat(adding(topicOf("payouts", TimeSource.system()), broker, 1)
-                        .block(LIMIT))
+        assertThat(adding(topicOf("payouts", TimeSource.system()), broker, 1).block(LIMIT))
                 .isTrue();
     }
 

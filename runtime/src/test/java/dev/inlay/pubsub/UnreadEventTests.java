@@ -296,9 +296,10 @@ class UnreadEventTests extends PubsubFixture implements RuleDirectory {
 
         stop(next);
         delivery(WALLET).block(LIMIT);
-        assertThat(published).singleElement().satisfies(letter -> assertThat(
-                        letter.metadata().get(Subscription.DEAD_LETTER_REASON))
-                .contains("has the constant WALLET", "cure: deploy the newer version"));
+        assertThat(published)
+                .singleElement()
+                .satisfies(letter -> assertThat(letter.metadata().get(Subscription.DEAD_LETTER_REASON))
+                        .contains("has the constant WALLET", "cure: deploy the newer version"));
     }
 
     @Test

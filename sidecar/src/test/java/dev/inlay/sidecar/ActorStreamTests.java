@@ -9,6 +9,12 @@ import com.google.protobuf.ByteString;
 import com.google.protobuf.BytesValue;
 import com.google.protobuf.InvalidProtocolBufferException;
 import dev.inlay.grpc.ReactiveCalls;
+import io.dapr.v1.DaprActorsProtos.ExecuteActorStateTransactionRequest;
+import io.dapr.v1.DaprActorsProtos.GetActorStateRequest;
+import io.dapr.v1.DaprActorsProtos.GetActorStateResponse;
+import io.dapr.v1.DaprActorsProtos.InvokeActorRequest;
+import io.dapr.v1.DaprActorsProtos.RegisterActorReminderRequest;
+import io.dapr.v1.DaprActorsProtos.RegisterActorTimerRequest;
 import io.dapr.v1.DaprActorsProtos.SubscribeActorEventsRequestAlpha1;
 import io.dapr.v1.DaprActorsProtos.SubscribeActorEventsRequestDeactivateResponseAlpha1;
 import io.dapr.v1.DaprActorsProtos.SubscribeActorEventsRequestFailedAlpha1;
@@ -18,22 +24,14 @@ import io.dapr.v1.DaprActorsProtos.SubscribeActorEventsRequestReminderResponseAl
 import io.dapr.v1.DaprActorsProtos.SubscribeActorEventsResponseAlpha1;
 import io.dapr.v1.DaprActorsProtos.SubscribeActorEventsResponseAlpha1.ResponseTypeCase;
 import io.dapr.v1.DaprActorsProtos.SubscribeActorEventsResponseInvokeRequestAlpha1;
-import io.dapr.v1.DaprActorsProtos.ExecuteActorStateTransactionRequest;
-import io.dapr.v1.DaprActorsProtos.GetActorStateRequest;
-import io.dapr.v1.DaprActorsProtos.GetActorStateResponse;
-import io.dapr.v1.DaprActorsProtos.InvokeActorRequest;
-import io.dapr.v1.DaprActorsProtos.RegisterActorReminderRequest;
-import io.dapr.v1.DaprActorsProtos.RegisterActorTimerRequest;
 import io.dapr.v1.DaprActorsProtos.TransactionalActorStateOperation;
 import io.dapr.v1.DaprGrpc;
 import io.dapr.v1.DaprGrpc.DaprBlockingStub;
 import io.dapr.v1.DaprMetadataProtos.GetMetadataRequest;
 import io.grpc.ManagedChannel;
-import io.grpc.MethodDescriptor;
 import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
 import io.grpc.netty.NettyChannelBuilder;
-import io.grpc.protobuf.ProtoUtils;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -100,7 +98,8 @@ class ActorStreamTests {
             send(SubscribeActorEventsRequestAlpha1.newBuilder()
                     .setInitialRequest(SubscribeActorEventsRequestInitialAlpha1.newBuilder()
                             .addEntities(TYPE)));
-            stream = ReactiveCalls.bidirectional(channel, DaprGrpc.getSubscribeActorEventsAlpha1Method(), responses.asFlux())
+            stream = ReactiveCalls.bidirectional(
+                            channel, DaprGrpc.getSubscribeActorEventsAlpha1Method(), responses.asFlux())
                     .subscribe(this::receive, error -> {});
             next(ResponseTypeCase.INITIAL_RESPONSE);
         }
@@ -256,10 +255,11 @@ class ActorStreamTests {
 
         first.disconnect();
 
-        await().atMost(LIMIT).until(() -> dapr.getMetadata(GetMetadataRequest.getDefaultInstance())
-                .getActorRuntime()
-                .getActiveActorsList()
-                .isEmpty());
+        await().atMost(LIMIT)
+                .until(() -> dapr.getMetadata(GetMetadataRequest.getDefaultInstance())
+                        .getActorRuntime()
+                        .getActiveActorsList()
+                        .isEmpty());
         assertThatExceptionOfType(StatusRuntimeException.class)
                 .isThrownBy(() -> invoke("count", "1"))
                 .withMessageContaining("did not find address for actor");

@@ -31,9 +31,11 @@ class InlayChartSchedulerTests {
         StatefulSetSpec scheduler = scheduler(resources);
         assertThat(scheduler.getReplicas()).isEqualTo(1);
         assertThat(scheduler.getServiceName()).isEqualTo(NAME);
-        assertThat(scheduler.getVolumeClaimTemplates()).singleElement().satisfies(claim -> assertThat(
-                        claim.getSpec().getResources().getRequests().get("storage"))
-                .hasToString("2Gi"));
+        assertThat(scheduler.getVolumeClaimTemplates())
+                .singleElement()
+                .satisfies(claim -> assertThat(
+                                claim.getSpec().getResources().getRequests().get("storage"))
+                        .hasToString("2Gi"));
         String folder = "/var/run/data/dapr-scheduler";
         assertThat(resources.container(NAME).getArgs()).containsSequence("--etcd-data-dir", folder);
         assertThat(resources.container(NAME).getVolumeMounts())

@@ -38,8 +38,8 @@ class ReleasedChartsTests {
         "order-demo, default, redis.password=mine",
         "order-demo, storage, redis.password=mine redis.storage=2Gi runtime=sidecar ingress.enabled=true"
     })
-    void theValuesOfTheReleaseKeepItsObjectsAndTheirImmutableFields(
-            String chart, String variant, String values) throws IOException {
+    void theValuesOfTheReleaseKeepItsObjectsAndTheirImmutableFields(String chart, String variant, String values)
+            throws IOException {
         Resources upgraded = Chart.load(chart)
                 .renderRelease(
                         "inlay",

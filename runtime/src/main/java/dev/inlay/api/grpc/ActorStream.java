@@ -9,10 +9,8 @@ import dev.inlay.protocol.internal.api.DaprActorsProtos.SubscribeActorEventsRequ
 import dev.inlay.protocol.internal.api.DaprActorsProtos.SubscribeActorEventsRequestInitialAlpha1;
 import dev.inlay.protocol.internal.api.DaprActorsProtos.SubscribeActorEventsResponseAlpha1;
 import dev.inlay.protocol.internal.api.DaprActorsProtos.SubscribeActorEventsResponseInitialAlpha1;
-import io.grpc.MethodDescriptor;
 import io.grpc.ServerCallHandler;
 import io.grpc.Status;
-import io.grpc.protobuf.ProtoUtils;
 import io.grpc.stub.ServerCallStreamObserver;
 import io.grpc.stub.ServerCalls;
 import io.grpc.stub.StreamObserver;

@@ -49,7 +49,8 @@ final class MemberAdmission implements MemberGate {
                     Set.copyOf(ids),
                     list.members().values().stream()
                             .filter(member -> ids.contains(member.id()))
-                            .flatMap(member -> Stream.ofNullable(member.description().address()))
+                            .flatMap(member ->
+                                    Stream.ofNullable(member.description().address()))
                             .collect(Collectors.toUnmodifiableSet()));
         }
 

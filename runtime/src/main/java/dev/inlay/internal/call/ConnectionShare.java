@@ -15,7 +15,6 @@ public final class ConnectionShare {
 
     /** The last connection is for a method that has none, so that long transactions of one method do not hold up the others. */
     boolean hasRoom(int heldByMethod, int needed) {
-        return held < (heldByMethod == 0 ? limit : limit - needed)
-                || (awaiting == held && heldByMethod == 0);
+        return held < (heldByMethod == 0 ? limit : limit - needed) || (awaiting == held && heldByMethod == 0);
     }
 }

@@ -91,8 +91,7 @@ public final class WorkAdmission {
     private boolean fits(AdmittedCall call, @Nullable ConnectionShare connections) {
         MethodCalls methodCalls = call.methodCalls;
         return (call.hasPlace || hasPlace(methodCalls))
-                && (connections == null
-                        || connections.hasRoom(methodCalls.held, methodCalls.connectionsPerCall));
+                && (connections == null || connections.hasRoom(methodCalls.held, methodCalls.connectionsPerCall));
     }
 
     private boolean hasPlace(MethodCalls methodCalls) {

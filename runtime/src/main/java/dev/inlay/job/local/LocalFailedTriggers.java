@@ -137,9 +137,7 @@ final class LocalFailedTriggers implements FailedTriggerStore {
     }
 
     private boolean isMemoryFull(String method) {
-        return failed.bytes() > maxBytes
-                && failed.size(method) > 1
-                && failed.bytes(method) > maxBytes / MIN_SHARE;
+        return failed.bytes() > maxBytes && failed.size(method) > 1 && failed.bytes(method) > maxBytes / MIN_SHARE;
     }
 
     /** A retry has succeeded. */
@@ -181,9 +179,11 @@ final class LocalFailedTriggers implements FailedTriggerStore {
 
     @Override
     public Mono<List<String>> queues(String ignored, Instant now) {
-        return afterTrim(now, () -> failed.methods().stream()
-                .map(method -> QueueNames.failed(prefix, method))
-                .toList());
+        return afterTrim(
+                now,
+                () -> failed.methods().stream()
+                        .map(method -> QueueNames.failed(prefix, method))
+                        .toList());
     }
 
     @Override
@@ -253,8 +253,8 @@ final class LocalFailedTriggers implements FailedTriggerStore {
             List<String> removed = new ArrayList<>();
             synchronized (table) {
                 failed.methods()
-                        .forEach(method ->
-                                removed.addAll(removeOldest(method, oldest -> !endOf(oldest).isAfter(now))));
+                        .forEach(method -> removed.addAll(
+                                removeOldest(method, oldest -> !endOf(oldest).isAfter(now))));
                 setExpiry();
             }
             TriggerLog.discarded(removed.size());

@@ -228,9 +228,8 @@ final class Messenger {
                 })
                 .timeout(
                         Workflows.MAX_WAIT,
-                        Mono.error(() -> Refusal.RETRY.exception(
-                                "the application '" + appId + "' has not answered: ",
-                                null)),
+                        Mono.error(() ->
+                                Refusal.RETRY.exception("the application '" + appId + "' has not answered: ", null)),
                         time.scheduler())
                 .filter(response -> response.status() != Protocol.NOT_FOUND)
                 .flatMap(Messenger::statusIn);

@@ -29,16 +29,15 @@ final class PeerFailures {
                     ? toPeer(method, Refusal.RETRY.exception(text + ": ", error))
                     : error;
         }
-        Status.Code code =
-                switch (refused.refusal()) {
-                    // daprd repeats a call after this code only.
-                    case RETRY -> Status.Code.UNAVAILABLE;
-                    case INVALID -> Status.Code.INVALID_ARGUMENT;
-                    case DENIED -> Status.Code.PERMISSION_DENIED;
-                    case NOT_FOUND -> isRerun(method) ? Status.Code.NOT_FOUND : null;
-                    case EXISTS -> isRerun(method) ? Status.Code.ALREADY_EXISTS : null;
-                    default -> null;
-                };
+        Status.Code code = switch (refused.refusal()) {
+            // daprd repeats a call after this code only.
+            case RETRY -> Status.Code.UNAVAILABLE;
+            case INVALID -> Status.Code.INVALID_ARGUMENT;
+            case DENIED -> Status.Code.PERMISSION_DENIED;
+            case NOT_FOUND -> isRerun(method) ? Status.Code.NOT_FOUND : null;
+            case EXISTS -> isRerun(method) ? Status.Code.ALREADY_EXISTS : null;
+            default -> null;
+        };
         return code == null ? error : new ActorStatusException(code, error);
     }
 

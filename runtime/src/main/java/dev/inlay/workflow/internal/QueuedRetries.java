@@ -44,9 +44,7 @@ record QueuedRetries(Queues queues, TimeSource time) {
         long sender = ThreadLocalRandom.current().nextLong(1, Long.MAX_VALUE);
         Mono<Void> cancellation = queues.cancelReservations(route, ticket, sender);
         Mono<Void> refusal = cancellation.then(Mono.error(() -> Refusal.RETRY.exception(
-                "its queue '" + route.queue()
-                        + "' has no free slot (cure: retry it later): ",
-                null)));
+                "its queue '" + route.queue() + "' has no free slot (cure: retry it later): ", null)));
         return gates.concatMap(gate -> awaitPermit(gate, ticket, sender))
                 .then()
                 .timeout(Workflows.MAX_WAIT, refusal, time.scheduler())

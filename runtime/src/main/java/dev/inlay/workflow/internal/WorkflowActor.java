@@ -108,8 +108,10 @@ final class WorkflowActor {
 
     private <T> Mono<T> ask(Request request, Consumer<MonoSink<T>> acknowledge) {
         return Mono.create(sender -> serial.execute(() -> {
-            senders.put(++lastMessage, reply -> Optional.ofNullable(reply.refusal())
-                    .ifPresentOrElse(sender::error, () -> acknowledge.accept(sender)));
+            senders.put(
+                    ++lastMessage,
+                    reply -> Optional.ofNullable(reply.refusal())
+                            .ifPresentOrElse(sender::error, () -> acknowledge.accept(sender)));
             handle(new Input.MailboxMessage(lastMessage, request));
         }));
     }

@@ -217,8 +217,9 @@ public final class Workflows implements WorkflowOperations {
 
     /** The events of the current generation; empty if there is no such workflow. */
     public Mono<List<HistoryEvent>> history(String instanceId) {
-        return read(instanceId).filter(Instance::exists).map(instance -> instance.history()
-                .events());
+        return read(instanceId)
+                .filter(Instance::exists)
+                .map(instance -> instance.history().events());
     }
 
     /** Everything that is stored of a workflow, which may not exist. */

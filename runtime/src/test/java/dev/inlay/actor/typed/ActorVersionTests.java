@@ -189,8 +189,9 @@ class ActorVersionTests {
     }
 
     private void assertWaits(String reminder, String reason) {
-        assertThatThrownBy(() -> fire(reminder)).hasMessageContaining(reason).matches(error -> !Outcome.of(error)
-                .isAttempt());
+        assertThatThrownBy(() -> fire(reminder))
+                .hasMessageContaining(reason)
+                .matches(error -> !Outcome.of(error).isAttempt());
     }
 
     @Test

@@ -300,12 +300,15 @@ class ClusterSimulationTests {
         while (instances.size() > 1) {
             assertThat(hosts()).hasSize(1);
             hosts().get(0).process.kill();
-            runWhileChecking(ofSeconds(10), () -> assertThat(instances).noneMatch(each -> each.placement
-                    .locate(TYPE, "1")
-                    .hasElement()
-                    .toFuture()
-                    .getNow(true)
-                    .equals(false)));
+            runWhileChecking(
+                    ofSeconds(10),
+                    () -> assertThat(instances)
+                            .noneMatch(each -> each.placement
+                                    .locate(TYPE, "1")
+                                    .hasElement()
+                                    .toFuture()
+                                    .getNow(true)
+                                    .equals(false)));
         }
         assertThat(unanswered()).isZero();
     }
@@ -362,8 +365,10 @@ class ClusterSimulationTests {
             run(ofSeconds(5));
 
             List<SimulatedInstance> hosts = hosts();
-            assertThat(hosts).as("seed %d", SEED).isNotEmpty().allMatch(from -> hosts.stream()
-                    .noneMatch(to -> isBlocked.test(from, to)));
+            assertThat(hosts)
+                    .as("seed %d", SEED)
+                    .isNotEmpty()
+                    .allMatch(from -> hosts.stream().noneMatch(to -> isBlocked.test(from, to)));
             assertThat(database.rowsRead).isZero();
         }
     }

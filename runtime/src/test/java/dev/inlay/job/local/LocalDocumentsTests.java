@@ -79,8 +79,9 @@ class LocalDocumentsTests {
             clock.advanceTimeBy(Duration.ofMinutes(1));
         }
 
-        assertThat(stored(SchedulerDocuments.LABELS)).hasSizeLessThan(300).anyMatch(entry -> entry.content()
-                .contains(waiting.name()));
+        assertThat(stored(SchedulerDocuments.LABELS))
+                .hasSizeLessThan(300)
+                .anyMatch(entry -> entry.content().contains(waiting.name()));
         assertThat(stored(SchedulerDocuments.RUNS)).hasSize(1);
     }
 
@@ -88,7 +89,8 @@ class LocalDocumentsTests {
     void theSuccessesForSearchesGiveWayBeforeAnyFailure() {
         List.of("a/found/b/failed", "mail/failed", "mail/found").forEach(log -> addToHistory(log, 4000));
 
-        assertThat(stored(SchedulerDocuments.RUNS)).hasSize(2).allMatch(segment -> segment.key()
-                .endsWith("/failed" + SEGMENT));
+        assertThat(stored(SchedulerDocuments.RUNS))
+                .hasSize(2)
+                .allMatch(segment -> segment.key().endsWith("/failed" + SEGMENT));
     }
 }

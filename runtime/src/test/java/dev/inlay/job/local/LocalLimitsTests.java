@@ -30,8 +30,7 @@ import reactor.test.scheduler.VirtualTimeScheduler;
 class LocalLimitsTests {
 
     private static final int KIB = 1 << 10;
-    private static final LocalLimits LIMITS =
-            new LocalLimits(2050 * KIB, 250 * KIB, 500 * KIB, 250 * KIB);
+    private static final LocalLimits LIMITS = new LocalLimits(2050 * KIB, 250 * KIB, 500 * KIB, 250 * KIB);
 
     private final VirtualTimeScheduler clock = VirtualTimeScheduler.create();
     private final LocalJobScheduler scheduler = LocalJobScheduler.of(

@@ -118,16 +118,18 @@ final class Lab {
                 InvokeRequest received =
                         unknownMethods.contains(request.method()) ? Protocol.request("Unknown") : request;
                 return network.call(
-                        () -> reach(instances.get(address.port()), peer -> peer.client(IncomingActorCalls.class)
-                                .invoke(type, id, received)),
+                        () -> reach(
+                                instances.get(address.port()),
+                                peer -> peer.client(IncomingActorCalls.class).invoke(type, id, received)),
                         Lab::lost);
             }
 
             @Override
             public Mono<Void> remind(PeerAddress address, String appId, ActorReminder reminder) {
                 return network.call(
-                        () -> reach(instances.get(address.port()), peer -> peer.client(IncomingActorCalls.class)
-                                .remind(reminder)),
+                        () -> reach(
+                                instances.get(address.port()),
+                                peer -> peer.client(IncomingActorCalls.class).remind(reminder)),
                         Lab::lost);
             }
 

@@ -99,7 +99,8 @@ class RemoteResultTests {
 
         assertThatThrownBy(() -> result.getNow(null))
                 .cause()
-                .isInstanceOfSatisfying(WorkflowCallException.class, refusal -> assertThat(refusal.reason())
-                        .isEqualTo(WorkflowCallException.Reason.NOT_FOUND));
+                .isInstanceOfSatisfying(
+                        WorkflowCallException.class,
+                        refusal -> assertThat(refusal.reason()).isEqualTo(WorkflowCallException.Reason.NOT_FOUND));
     }
 }

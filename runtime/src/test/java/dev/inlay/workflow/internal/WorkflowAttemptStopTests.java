@@ -165,8 +165,9 @@ class WorkflowAttemptStopTests {
         lab.pass(Duration.ofMinutes(3));
 
         assertThat(beans.calls).containsExactly("undo 2", "undo 2 ended");
-        assertThatThrownBy(() -> beans.result("w")).rootCause().matches(failure -> ((WorkflowFailure) failure)
-                .is(TimeoutException.class));
+        assertThatThrownBy(() -> beans.result("w"))
+                .rootCause()
+                .matches(failure -> ((WorkflowFailure) failure).is(TimeoutException.class));
         beans.cancel("earlier");
         assertThatThrownBy(() -> beans.result("earlier")).hasRootCauseInstanceOf(WorkflowCancellation.class);
     }

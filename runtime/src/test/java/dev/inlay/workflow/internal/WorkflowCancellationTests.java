@@ -184,16 +184,14 @@ class WorkflowCancellationTests {
                 return run.next();
             }
             Task<String> other = run.flow.async(run::next);
-            Task<?> task =
-                    switch (kind) {
-                        case "timer" -> run.flow.timer(Duration.ofDays(1));
-                        case "retry" -> run.flow.async(() -> run.shop.insist("broken"));
-                        case "child" ->
-                            run.flow.async(() -> run.flow.child(Script.class).run(""));
-                        case "nested" ->
-                            run.flow.async(() -> run.flow.async(run::next).join());
-                        default -> run.flow.async(other::join);
-                    };
+            Task<?> task = switch (kind) {
+                case "timer" -> run.flow.timer(Duration.ofDays(1));
+                case "retry" -> run.flow.async(() -> run.shop.insist("broken"));
+                case "child" ->
+                    run.flow.async(() -> run.flow.child(Script.class).run(""));
+                case "nested" -> run.flow.async(() -> run.flow.async(run::next).join());
+                default -> run.flow.async(other::join);
+            };
             run.flow.sleep(Duration.ofSeconds(5));
             task.cancel();
             try {

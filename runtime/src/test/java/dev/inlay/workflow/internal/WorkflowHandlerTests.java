@@ -192,7 +192,9 @@ class WorkflowHandlerTests {
 
         beans.signal("w", "3");
 
-        assertThat(beans.result("w")).as("the signal of 20 has overwritten that of 100").isEqualTo("23");
+        assertThat(beans.result("w"))
+                .as("the signal of 20 has overwritten that of 100")
+                .isEqualTo("23");
     }
 
     @ParameterizedTest
@@ -344,7 +346,8 @@ class WorkflowHandlerTests {
     @Test
     void aHandlerKeepsOthersWaitingAfterACaughtCancellation() {
         start(run -> {
-            run.onSignal = item -> run.total += Integer.parseInt(run.shop.stubborn(item).join());
+            run.onSignal = item ->
+                    run.total += Integer.parseInt(run.shop.stubborn(item).join());
             try {
                 return run.totalOf(2);
             } catch (WorkflowCancellation ignored) {

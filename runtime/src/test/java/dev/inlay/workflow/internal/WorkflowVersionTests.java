@@ -211,8 +211,9 @@ class WorkflowVersionTests {
     private void assertRefused(Mono<?> call, String text) {
         assertThatThrownBy(() -> beans.send(call))
                 .cause()
-                .isInstanceOfSatisfying(WorkflowCallException.class, refused -> assertThat(refused.reason())
-                        .isEqualTo(WorkflowCallException.Reason.INVALID))
+                .isInstanceOfSatisfying(
+                        WorkflowCallException.class,
+                        refused -> assertThat(refused.reason()).isEqualTo(WorkflowCallException.Reason.INVALID))
                 .hasMessageContaining(text);
     }
 

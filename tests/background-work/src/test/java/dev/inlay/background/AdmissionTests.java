@@ -34,8 +34,12 @@ class AdmissionTests extends BackgroundContract {
             open.incrementAndGet();
             end.await();
         };
-        List<Script> burst = submit(12, kind, standard, method, script -> standard.getBean(TransactionTemplate.class)
-                .executeWithoutResult(service));
+        List<Script> burst = submit(
+                12,
+                kind,
+                standard,
+                method,
+                script -> standard.getBean(TransactionTemplate.class).executeWithoutResult(service));
         until(() -> open.get() >= Office.POOL_SIZE - 2);
 
         Script other = submit(kind, standard, "retried", script -> note(standard, script));
@@ -86,7 +90,8 @@ class AdmissionTests extends BackgroundContract {
     @EnumSource
     void work_that_has_all_places_can_await_workflows(Kind kind) {
         CyclicBarrier all = new CyclicBarrier(CONCURRENCY);
-        BlockingWorkflowClient workflows = configured.getBean(WorkflowClient.class).blocking();
+        BlockingWorkflowClient workflows =
+                configured.getBean(WorkflowClient.class).blocking();
 
         submit(CONCURRENCY, kind, configured, "plain", script -> {
                     all.await();

@@ -106,8 +106,7 @@ class AdviceTests extends BackgroundContract {
 
     @ParameterizedTest
     @CsvSource({"hidden, is private", "fixed, is final", "shared, no proxy applies its @Transactional"})
-    void a_method_that_its_proxy_cannot_intercept_is_refused(String name, String problem)
-            throws NoSuchMethodException {
+    void a_method_that_its_proxy_cannot_intercept_is_refused(String name, String problem) throws NoSuchMethodException {
         Class<?> proxy = new ProxyFactory(new Unreachable()).getProxy().getClass();
         Method method = Unreachable.class.getDeclaredMethod(name);
 

@@ -87,7 +87,10 @@ abstract class BackgroundContract {
 
     static HintStore crashes() {
         return SideStore.unobserved(
-                configured.getBean(InlayRuntime.class).client(LazyWorkflows.class).context(),
+                configured
+                        .getBean(InlayRuntime.class)
+                        .client(LazyWorkflows.class)
+                        .context(),
                 "crashes",
                 CrashCounter.MEMORY);
     }

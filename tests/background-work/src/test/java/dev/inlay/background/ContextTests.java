@@ -123,7 +123,8 @@ class ContextTests extends BackgroundContract {
         String id = new Script(script -> seen.complete(Office.TENANT.get())).id;
         Office.TENANT.set("north");
 
-        configured.getBean(JobClient.class)
+        configured
+                .getBean(JobClient.class)
                 .enqueue(Tasks.class, tasks -> tasks.plain(id))
                 .contextWrite(Context.of("tenant", "south"))
                 .block(LIMIT);

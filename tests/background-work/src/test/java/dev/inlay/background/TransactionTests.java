@@ -58,7 +58,8 @@ class TransactionTests extends BackgroundContract {
 
     @Test
     void an_activity_commits_once_for_a_tenant_that_has_the_table() {
-        ExactlyOnce once = Objects.requireNonNull(configured.getBean(ActivityTransactions.class)
+        ExactlyOnce once = Objects.requireNonNull(configured
+                .getBean(ActivityTransactions.class)
                 .of(Office.Desk.class, ClassUtils.getMethod(Work.class, "transactional", String.class)));
         Script script = new Script(running -> note(configured, running));
         Mono<String> code = Mono.fromCallable(() -> {
@@ -66,7 +67,8 @@ class TransactionTests extends BackgroundContract {
             return script.runs.toString();
         });
         Office.TENANT.set("south");
-        configured.getBean(JdbcTemplate.class)
+        configured
+                .getBean(JdbcTemplate.class)
                 .execute(
                         "CREATE TABLE inlay_activities (app VARCHAR, id VARCHAR, task INT, done INT, result VARBINARY, changed_at BIGINT, PRIMARY KEY (app, id))");
 

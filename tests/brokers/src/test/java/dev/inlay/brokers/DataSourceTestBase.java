@@ -158,8 +158,9 @@ abstract class DataSourceTestBase {
                         application.getBean(PublishClient.class).publish("pubsub", "orders", i),
                         application.getBean(JobClient.class).schedule("mail-" + i, JobOptions.after(Duration.ZERO), i)))
                 .then());
-        await().atMost(Calls.TIMEOUT).untilAsserted(() -> assertThat(application.getBean(Handlers.class).handled)
-                .hasSize(40));
+        await().atMost(Calls.TIMEOUT)
+                .untilAsserted(() ->
+                        assertThat(application.getBean(Handlers.class).handled).hasSize(40));
     }
 
     List<String> schemas() {

@@ -124,10 +124,11 @@ class StrandedWorkTests {
                     .engine()
                     .search();
             WorkflowQuery running = new WorkflowQuery("Dunning", List.of("RUNNING"), List.of(), null, null, 1, null);
-            await().atMost(LIMIT).until(() -> search.findInIndex(running)
-                    .filter(page -> !page.items().isEmpty())
-                    .hasElement()
-                    .block(LIMIT));
+            await().atMost(LIMIT)
+                    .until(() -> search.findInIndex(running)
+                            .filter(page -> !page.items().isEmpty())
+                            .hasElement()
+                            .block(LIMIT));
         }
     }
 
@@ -145,11 +146,15 @@ class StrandedWorkTests {
                     .with("Authorization", "Bearer " + TOKEN);
 
             await().atMost(LIMIT).untilAsserted(() -> assertThat(log).contains(FINDINGS));
-            await().atMost(LIMIT).untilAsserted(() -> assertThat(page(visitor, "/overview"))
-                    .contains(FINDINGS)
-                    .contains("Stored work of the task 'refund' cannot be read")
-                    .doesNotContain(
-                            "Nothing needs you", "Not everything could be checked", "Shop.kept", "Before.done"));
+            await().atMost(LIMIT)
+                    .untilAsserted(() -> assertThat(page(visitor, "/overview"))
+                            .contains(FINDINGS)
+                            .contains("Stored work of the task 'refund' cannot be read")
+                            .doesNotContain(
+                                    "Nothing needs you",
+                                    "Not everything could be checked",
+                                    "Shop.kept",
+                                    "Before.done"));
 
             String dormant = "/job?name=inlay.dormant:Before.bill";
             assertThat(page(visitor, "/jobs?view=waiting")).contains("Before.bill (dormant)");

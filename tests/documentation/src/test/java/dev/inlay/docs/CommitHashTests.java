@@ -19,8 +19,8 @@ class CommitHashTests {
      * Digits and letters, as many as Git prints. A part of a UUID does not count, nor a quoted value or one in a path, which is
      * an example of an id.
      */
-    private static final Pattern HASH = Pattern.compile(
-            "(?<![\\w\"=/-])(?=[a-f]*\\d)(?=\\d*[a-f])([0-9a-f]{7,12}|[0-9a-f]{40})(?![\\w-])");
+    private static final Pattern HASH =
+            Pattern.compile("(?<![\\w\"=/-])(?=[a-f]*\\d)(?=\\d*[a-f])([0-9a-f]{7,12}|[0-9a-f]{40})(?![\\w-])");
 
     @Test
     void noPageNamesACommit() {
@@ -35,7 +35,9 @@ class CommitHashTests {
 
     @Test
     void aHashIsToldFromNumbersWordsAndIds() {
-        assertThat(hashes("Up to 1a2b3c4d, `7047a3e71`: 67108864 defaced 123e4567-e89b-12d3-a456-426614174a00 \"5f3c9a1b\""))
+        assertThat(
+                        hashes(
+                                "Up to 1a2b3c4d, `7047a3e71`: 67108864 defaced 123e4567-e89b-12d3-a456-426614174a00 \"5f3c9a1b\""))
                 .containsExactly("1a2b3c4d", "7047a3e71");
     }
 

@@ -222,9 +222,10 @@ class LargeTablesTests {
 
     @Test
     void theOverviewFindsTheProblemsWithoutAScan() {
-        await().atMost(LIMIT).untilAsserted(() -> assertThat(get("/overview"))
-                .contains("at least 100 failed workflows", "sought only among the 10,000 that are due first")
-                .containsOnlyOnce("<p class=\"reason\""));
+        await().atMost(LIMIT)
+                .untilAsserted(() -> assertThat(get("/overview"))
+                        .contains("at least 100 failed workflows", "sought only among the 10,000 that are due first")
+                        .containsOnlyOnce("<p class=\"reason\""));
     }
 
     @Test

@@ -141,8 +141,9 @@ class NoteSliceTests {
             status.rollbackToSavepoint(savepoint);
         });
 
-        assertThat(tasks.enqueued()).hasSize(300).allMatch(task -> task.arguments()
-                .equals(List.of(1)));
+        assertThat(tasks.enqueued())
+                .hasSize(300)
+                .allMatch(task -> task.arguments().equals(List.of(1)));
     }
 
     @Test

@@ -39,9 +39,7 @@ class BusyPoolTests {
     static void start(@TempDir Path home) {
         String url = Server.POSTGRESQL.newDatabase();
         String[] properties = {
-            Server.POSTGRESQL.cluster(),
-            "--inlay.isolated=false",
-            "--spring.datasource.hikari.auto-commit=false"
+            Server.POSTGRESQL.cluster(), "--inlay.isolated=false", "--spring.datasource.hikari.auto-commit=false"
         };
         busy = Office.start(url, home, properties);
         other = Office.start(url, home, properties);
@@ -90,8 +88,9 @@ class BusyPoolTests {
     @Test
     void a_workflow_that_does_not_exist_is_reported_as_such() {
         assertThatThrownBy(() -> busy.clients().workflows().signal(Mailbox.class, "none", box -> box.add("lost")))
-                .isInstanceOfSatisfying(WorkflowCallException.class, error -> assertThat(error.reason())
-                        .isEqualTo(WorkflowCallException.Reason.NOT_FOUND));
+                .isInstanceOfSatisfying(
+                        WorkflowCallException.class,
+                        error -> assertThat(error.reason()).isEqualTo(WorkflowCallException.Reason.NOT_FOUND));
     }
 
     @Test

@@ -40,7 +40,10 @@ enum Application {
                         .toList();
             case SHOP_ON_REDIS -> List.of(STARTER);
             case SHOP_ON_SQL ->
-                List.of(STARTER, "dev.inlay:inlay-component-mysql", "org.springframework.boot:spring-boot-starter-jdbc");
+                List.of(
+                        STARTER,
+                        "dev.inlay:inlay-component-mysql",
+                        "org.springframework.boot:spring-boot-starter-jdbc");
         };
     }
 
@@ -91,7 +94,8 @@ enum Application {
 
     /** The tests of links and code blocks are beside the examples, but no page shows them. */
     private static boolean checksPages(Path source) {
-        return source.resolveSibling("").endsWith("dev/inlay/docs") && source.toString().endsWith("Tests.java");
+        return source.resolveSibling("").endsWith("dev/inlay/docs")
+                && source.toString().endsWith("Tests.java");
     }
 
     List<Path> classPath(Path classes, Repository libraries) throws IOException {

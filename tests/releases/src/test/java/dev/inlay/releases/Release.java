@@ -36,7 +36,8 @@ final class Release {
 
     private static Release read() {
         try {
-            return new Release(Files.readAllLines(MODULE.resolve("releases.txt")).getLast());
+            return new Release(
+                    Files.readAllLines(MODULE.resolve("releases.txt")).getLast());
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }

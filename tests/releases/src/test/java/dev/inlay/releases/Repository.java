@@ -98,12 +98,13 @@ final class Repository {
 
     /** What the project of an application gets. */
     List<Dependency> dependencies(Application application) throws IOException {
-        List<Dependency> dependencies =
-                Files.readAllLines(projects.resolve(application.name()).resolve(LIST)).stream()
-                        .map(LISTED::matcher)
-                        .filter(Matcher::lookingAt)
-                        .map(line -> new Dependency(line.group(1), line.group(2), Path.of(line.group(3))))
-                        .toList();
+        List<Dependency> dependencies = Files.readAllLines(
+                        projects.resolve(application.name()).resolve(LIST))
+                .stream()
+                .map(LISTED::matcher)
+                .filter(Matcher::lookingAt)
+                .map(line -> new Dependency(line.group(1), line.group(2), Path.of(line.group(3))))
+                .toList();
         assertThat(dependencies)
                 .filteredOn(Dependency::isInlay)
                 .as("Inlay's jars for %s, none of which may be an installed one", application)

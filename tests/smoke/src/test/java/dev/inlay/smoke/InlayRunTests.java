@@ -178,9 +178,11 @@ class InlayRunTests {
         inlay = launcher("run", "--no-dashboard", "-f", project).start(home);
         inlay.awaitLine(OrderLog.PERSISTED);
 
-        assertThat(classArchives()).hasSize(2).allMatch(archive -> inlay.descendants().stream()
-                .anyMatch(service -> List.of(service.info().arguments().orElseThrow())
-                        .contains("-XX:SharedArchiveFile=" + archive)));
+        assertThat(classArchives())
+                .hasSize(2)
+                .allMatch(archive -> inlay.descendants().stream()
+                        .anyMatch(service -> List.of(service.info().arguments().orElseThrow())
+                                .contains("-XX:SharedArchiveFile=" + archive)));
     }
 
     @Test

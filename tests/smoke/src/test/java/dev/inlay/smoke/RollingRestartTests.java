@@ -129,8 +129,9 @@ class RollingRestartTests {
         sidecar("gateway", gateway.port()).awaitLine(SIDECAR_READY);
         hosts.forEach(host -> host.awaitLine(ready));
         scheduler.awaitLine("Registered as");
-        await().atMost(Program.TIMEOUT).ignoreExceptions().until(() -> gateway.call("first", "read", "")
-                .isEmpty());
+        await().atMost(Program.TIMEOUT)
+                .ignoreExceptions()
+                .until(() -> gateway.call("first", "read", "").isEmpty());
         LedgerLoad load = new LedgerLoad(gateway);
         load.start(threads);
         assertNoFailure("the start", load.awaitCallsInProgress());

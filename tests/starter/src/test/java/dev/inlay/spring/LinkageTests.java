@@ -54,6 +54,7 @@ class LinkageTests {
     private static boolean isOfObject(CodeUnitAccessTarget target) {
         return Stream.of(Object.class.getMethods())
                 .anyMatch(method -> method.getName().equals(target.getName())
-                        && method.getParameterCount() == target.getRawParameterTypes().size());
+                        && method.getParameterCount()
+                                == target.getRawParameterTypes().size());
     }
 }

@@ -176,10 +176,11 @@ class StarterIntegrationTests {
         assertThat(client.parentId()).isEqualTo(root.id());
         assertThat(server.parentId()).isEqualTo(client.id());
         assertThat(controller.parentId()).isEqualTo(server.id());
-        await("the spans to be reported").atMost(LIMIT).untilAsserted(() -> assertThat(
-                        applications.zipkin().reports())
-                .anySatisfy(report -> assertThat(report).contains(traceId, client.id()))
-                .anySatisfy(report -> assertThat(report).contains(traceId, controller.id())));
+        await("the spans to be reported")
+                .atMost(LIMIT)
+                .untilAsserted(() -> assertThat(applications.zipkin().reports())
+                        .anySatisfy(report -> assertThat(report).contains(traceId, client.id()))
+                        .anySatisfy(report -> assertThat(report).contains(traceId, controller.id())));
     }
 
     @Test
@@ -223,9 +224,10 @@ class StarterIntegrationTests {
             assertThat(meters(applications.caller(), "http.client.requests", appId, uri))
                     .isNotEmpty()
                     .allMatch("SUCCESS 200"::equals);
-            await("the metrics of the called application").atMost(LIMIT).untilAsserted(() -> assertThat(
-                            meters(application(appId), "http.server.requests", null, uri))
-                    .containsExactly("SUCCESS 200"));
+            await("the metrics of the called application")
+                    .atMost(LIMIT)
+                    .untilAsserted(() -> assertThat(meters(application(appId), "http.server.requests", null, uri))
+                            .containsExactly("SUCCESS 200"));
         }
         assertThat(applications.caller().getBean(MeterRegistry.class).getMeters())
                 .noneMatch(meter -> String.valueOf(meter.getId().getTag("uri")).contains("inlay:"));

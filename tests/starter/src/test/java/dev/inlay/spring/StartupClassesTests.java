@@ -148,8 +148,7 @@ class StartupClassesTests {
     void aJarWithManyClassesOfAStartPrecedesTheLibrariesOfTheRuntime(String artifact) throws IOException {
         String classPath = Application.libraries("complete");
 
-        assertThat(classPath)
-                .containsSubsequence(File.separator + artifact + "-", File.separator + "grpc-protobuf-");
+        assertThat(classPath).containsSubsequence(File.separator + artifact + "-", File.separator + "grpc-protobuf-");
     }
 
     /** The JVM's log of the classes that a start has loaded and verified. */

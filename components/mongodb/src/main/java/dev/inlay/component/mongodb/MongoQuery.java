@@ -129,15 +129,14 @@ record MongoQuery(Bson filter, BsonDocument sort, int offset) {
     }
 
     private static Bson comparison(Compare compare) {
-        String operator =
-                switch (compare.operator()) {
-                    case EQ -> "$eq";
-                    case NEQ -> "$ne";
-                    case GT -> "$gt";
-                    case GTE -> "$gte";
-                    case LT -> "$lt";
-                    case LTE -> "$lte";
-                };
+        String operator = switch (compare.operator()) {
+            case EQ -> "$eq";
+            case NEQ -> "$ne";
+            case GT -> "$gt";
+            case GTE -> "$gte";
+            case LT -> "$lt";
+            case LTE -> "$lte";
+        };
         QueryTimes.Bound time = QueryTimes.bound(compare);
         if (time != null) {
             return MongoTimes.condition(path(compare.key()), compare.operator(), time);

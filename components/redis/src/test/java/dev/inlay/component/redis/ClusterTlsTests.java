@@ -151,9 +151,11 @@ class ClusterTlsTests {
     }
 
     private static void awaitGreeting(InlayRuntime caller, String appId) {
-        await().atMost(LIMIT).pollDelay(Duration.ZERO).ignoreExceptions().untilAsserted(() -> assertThat(
-                        call(caller, appId, "greet").block(LIMIT))
-                .isEqualTo("hello " + caller.app().appId()));
+        await().atMost(LIMIT)
+                .pollDelay(Duration.ZERO)
+                .ignoreExceptions()
+                .untilAsserted(() -> assertThat(call(caller, appId, "greet").block(LIMIT))
+                        .isEqualTo("hello " + caller.app().appId()));
     }
 
     private static int portOf(InlayRuntime runtime) {

@@ -140,7 +140,9 @@ final class ApplicationPostgres implements ApplicationDatabase {
         }
         String url = property("spring.r2dbc.url");
         // Without R2DBC, Spring Boot ignores the property, too.
-        if (url == null || !ClassUtils.isPresent("io.r2dbc.spi.ConnectionFactory", getClass().getClassLoader())) {
+        if (url == null
+                || !ClassUtils.isPresent(
+                        "io.r2dbc.spi.ConnectionFactory", getClass().getClassLoader())) {
             return null;
         }
         Map<String, String> defaults = new LinkedHashMap<>();

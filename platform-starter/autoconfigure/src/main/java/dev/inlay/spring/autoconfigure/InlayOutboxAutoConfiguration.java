@@ -125,7 +125,8 @@ public class InlayOutboxAutoConfiguration {
     @Conditional(OnDatabase.class)
     @ConditionalOnMissingBean
     @ConditionalOnProperty("inlay.outbox.jobs")
-    JobClient inlayJobClient(ObjectProvider<Outbox> outbox, ObjectProvider<TaskSink.Source> tasks, InlayRuntime runtime) {
+    JobClient inlayJobClient(
+            ObjectProvider<Outbox> outbox, ObjectProvider<TaskSink.Source> tasks, InlayRuntime runtime) {
         Outbox enabled = outbox.getIfAvailable();
         JobClient named = enabled == null ? runtime.client(JobClient.class) : enabled.jobClient(runtime);
         TaskSink.Source transactions = tasks.getIfAvailable();

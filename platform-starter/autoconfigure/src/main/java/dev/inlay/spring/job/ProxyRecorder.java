@@ -114,8 +114,8 @@ final class ProxyRecorder implements TaskRecorder {
         }
         Map<Method, Target> found = new ConcurrentHashMap<>();
         return new ClassProxies(type.getClassLoader()).create(type, (proxy, method, arguments) -> {
-            List<Recorded> calls = CALLS.orElseThrow(() ->
-                    new IllegalStateException("the proxy of a task was called outside of the function that has got it"));
+            List<Recorded> calls = CALLS.orElseThrow(() -> new IllegalStateException(
+                    "the proxy of a task was called outside of the function that has got it"));
             Target target = found.computeIfAbsent(method, select);
             calls.add(new Recorded(target.definition(), target.arguments().write(arguments)));
             return method.getReturnType() == Mono.class ? Mono.empty() : TaskArguments.zeroOf(method.getReturnType());

@@ -35,9 +35,10 @@ record TargetChoice(InjectedBean injected) {
             }
         }
         if (bean != null) {
-            throw new IllegalArgumentException("the task cannot be enqueued: Spring injects the bean '" + bean
-                    + "', whose method " + name + " lacks @Durable"
-                    + " (cure: annotate that method or the method of the interface, or name the class of the bean that is meant)");
+            throw new IllegalArgumentException(
+                    "the task cannot be enqueued: Spring injects the bean '" + bean
+                            + "', whose method " + name + " lacks @Durable"
+                            + " (cure: annotate that method or the method of the interface, or name the class of the bean that is meant)");
         } else if (matches.size() > 1) {
             throw new IllegalArgumentException("the beans " + beansOf(matches) + " all have the method " + name
                     + " (cure: make one of them @Primary, or name a class or an interface that only one of them has)");

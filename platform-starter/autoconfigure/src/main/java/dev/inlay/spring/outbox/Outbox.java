@@ -117,11 +117,13 @@ public final class Outbox implements DatabaseService {
         EarlyJobWarning warning = new EarlyJobWarning(
                 "the database has no table for the outbox",
                 "add the tables of the outbox to a migration, or set inlay.outbox.create-tables=true");
-        return jobClient(runtime, relay -> relay.mayHaveTable().doOnNext(hasTable -> {
-            if (!hasTable) {
-                warning.log();
-            }
-        }));
+        return jobClient(
+                runtime,
+                relay -> relay.mayHaveTable().doOnNext(hasTable -> {
+                    if (!hasTable) {
+                        warning.log();
+                    }
+                }));
     }
 
     private JobClient jobClient(InlayRuntime runtime, Function<OutboxRelay, Mono<Boolean>> isUsable) {

@@ -23,10 +23,7 @@ final class TaskTransactions implements TaskSink.Source, DatabaseService {
     private final boolean hasJobsInTable;
 
     TaskTransactions(
-            Supplier<List<SqlDatabase>> databases,
-            JobChanges changes,
-            TaskOutbox outbox,
-            boolean hasJobsInTable) {
+            Supplier<List<SqlDatabase>> databases, JobChanges changes, TaskOutbox outbox, boolean hasJobsInTable) {
         this.databases = new LateLookup<>(
                 () -> databases.get().stream().map(TaskTransactions::forTasks).toList());
         this.changes = changes;

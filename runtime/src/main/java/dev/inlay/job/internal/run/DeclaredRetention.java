@@ -46,8 +46,9 @@ public final class DeclaredRetention {
     /** Each method is listed, so that an instance without the method cannot shorten its retention. */
     private RetentionRules rules() {
         Map<String, RetentionRules.Rule> methods = new HashMap<>();
-        registry.methodNames().forEach(method -> registry.allNamesOf(method)
-                .forEach(name -> methods.put(name, ofMethods.getOrDefault(method, standard))));
+        registry.methodNames()
+                .forEach(method -> registry.allNamesOf(method)
+                        .forEach(name -> methods.put(name, ofMethods.getOrDefault(method, standard))));
         return new RetentionRules(standard, methods);
     }
 

@@ -156,11 +156,13 @@ final class RunReporter {
     /** Triggers were claimed ahead for short runs, or before the pool got busy. Another instance may be able to start them. */
     private void handBackExcess() {
         Instant limit = time.now().minusNanos(INTERVAL_NANOS);
-        active.stream().collect(Collectors.groupingBy(ActiveRun::method)).forEach((method, runs) -> runs.stream()
-                .filter(run -> run.hasWaitedSince(limit))
-                .sorted(Comparator.comparing(ActiveRun::dueTime).reversed())
-                .limit(Math.max(0, runs.size() - registry.roomFor(method)))
-                .forEach(ActiveRun::handBack));
+        active.stream()
+                .collect(Collectors.groupingBy(ActiveRun::method))
+                .forEach((method, runs) -> runs.stream()
+                        .filter(run -> run.hasWaitedSince(limit))
+                        .sorted(Comparator.comparing(ActiveRun::dueTime).reversed())
+                        .limit(Math.max(0, runs.size() - registry.roomFor(method)))
+                        .forEach(ActiveRun::handBack));
     }
 
     private void ring() {

@@ -85,8 +85,10 @@ public record RetentionRules(Rule standard, Map<String, Rule> methods) {
 
     /** Adds these rules to the stored ones, and returns the result. */
     public Mono<RetentionRules> mergeInto(DocumentStore documents, String prefix) {
-        return SchedulerDocuments.untilWritten(
-                documents.get(key(prefix)).defaultIfEmpty("").flatMap(content -> {
+        return SchedulerDocuments.untilWritten(documents
+                .get(key(prefix))
+                .defaultIfEmpty("")
+                .flatMap(content -> {
                     RetentionRules stored = decode(prefix, content);
                     Map<String, Rule> all = new TreeMap<>(stored.methods);
                     all.putAll(methods);

@@ -52,16 +52,12 @@ public final class BeanWorkflows {
     }
 
     public BeanWorkflows(
-            LazyWorkflows block,
-            Proxies proxies,
-            Executor threads,
-            ReplayMode replays,
-            AnnotationReader annotations) {
+            LazyWorkflows block, Proxies proxies, Executor threads, ReplayMode replays, AnnotationReader annotations) {
         BlockContext context = block.context();
         this.block = block;
         Values codec = new Values(context.json(), context.app().appId());
-        this.catalog = new Catalog(
-                proxies, codec, threads, annotations, new WorkflowContracts(block.contracts(), codec));
+        this.catalog =
+                new Catalog(proxies, codec, threads, annotations, new WorkflowContracts(block.contracts(), codec));
         this.executions =
                 new Executions(catalog, replays == ReplayMode.ON_CACHE_MISS, context.maxBodySize(), context.time());
         this.recorder = new Recorder(catalog, context.maxBodySize() / 2);

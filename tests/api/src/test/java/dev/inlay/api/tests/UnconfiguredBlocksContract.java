@@ -127,7 +127,8 @@ abstract class UnconfiguredBlocksContract {
                 .map(Objects::requireNonNull)
                 .filter(name -> name.contains("Actor") || name.contains("Workflow"))
                 // Inlay reads timers only over HTTP, and the stream is for applications that speak gRPC.
-                .filter(name -> !List.of("GetActorTimer", "ListActorTimers", "SubscribeActorEventsAlpha1").contains(name));
+                .filter(name -> !List.of("GetActorTimer", "ListActorTimers", "SubscribeActorEventsAlpha1")
+                        .contains(name));
     }
 
     @ParameterizedTest

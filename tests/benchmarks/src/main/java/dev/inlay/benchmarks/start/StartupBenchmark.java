@@ -65,9 +65,8 @@ public final class StartupBenchmark {
         int all = rig.settings().rounds();
         // A round takes half a minute, so the rows that are only for orientation get half of them.
         int half = (all + 1) / 2;
-        List<Lineup> lineups = new ArrayList<>(List.of(
-                new Lineup(SLIM, slim, all),
-                new Lineup(COMPLETE, built(rig, plain, "complete"), half)));
+        List<Lineup> lineups = new ArrayList<>(
+                List.of(new Lineup(SLIM, slim, all), new Lineup(COMPLETE, built(rig, plain, "complete"), half)));
         lineups.removeIf(lineup -> !rig.settings().includes(lineup.work()));
         if (rig.settings().includes(EXTRACTED)) {
             Attempt.of(EXTRACTED, () -> new Lineup(EXTRACTED, extracted(slim), half))

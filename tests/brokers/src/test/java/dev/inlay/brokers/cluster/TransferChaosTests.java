@@ -117,10 +117,11 @@ class TransferChaosTests {
             order();
             return running.stream().allMatch(each -> each.hasPrinted(TransferService.BOOKED));
         });
-        assertThat(all).allSatisfy(instance -> assertThat(instance.process().lines())
-                .noneMatch(line -> line.contains("gets no actors or workflows"))
-                .filteredOn(line -> line.contains("through the database. Service invocation"))
-                .hasSizeLessThanOrEqualTo(1));
+        assertThat(all)
+                .allSatisfy(instance -> assertThat(instance.process().lines())
+                        .noneMatch(line -> line.contains("gets no actors or workflows"))
+                        .filteredOn(line -> line.contains("through the database. Service invocation"))
+                        .hasSizeLessThanOrEqualTo(1));
     }
 
     private void transferAndKill() throws Exception {
@@ -140,9 +141,10 @@ class TransferChaosTests {
             launch();
         }
         Instant lastKill = Instant.now();
-        patiently().untilAsserted(() -> assertThat(ids("SELECT id FROM transfers WHERE debit IS NULL"))
-                .as("transfers that have not ended")
-                .isEmpty());
+        patiently()
+                .untilAsserted(() -> assertThat(ids("SELECT id FROM transfers WHERE debit IS NULL"))
+                        .as("transfers that have not ended")
+                        .isEmpty());
 
         System.out.printf(
                 "%d transfers and %d kills in %d s; the last ended %d s later%n",

@@ -223,9 +223,10 @@ final class Fleet implements AutoCloseable {
     }
 
     void awaitNone(String problem, Supplier<List<Item>> remaining) {
-        await().atMost(LIMIT).pollInterval(Duration.ofMillis(500)).untilAsserted(() -> assertThat(remaining.get())
-                .as("items that " + problem)
-                .isEmpty());
+        await().atMost(LIMIT)
+                .pollInterval(Duration.ofMillis(500))
+                .untilAsserted(() ->
+                        assertThat(remaining.get()).as("items that " + problem).isEmpty());
     }
 
     @Override

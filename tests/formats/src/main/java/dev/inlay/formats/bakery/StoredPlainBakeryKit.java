@@ -125,8 +125,8 @@ public abstract class StoredPlainBakeryKit extends OpenedBakery {
     final void aHandlerThatHasOvertakenAnotherOneKeepsItsPlace() {
         String steps = "b@then, booked b@then, slow a@now, booked a@now";
         // Otherwise the next signal would overtake the handler, too.
-        eventually(() -> assertThat(workflows.query(Till.class, "handlers", Till::steps))
-                .isEqualTo(steps));
+        eventually(() ->
+                assertThat(workflows.query(Till.class, "handlers", Till::steps)).isEqualTo(steps));
 
         workflows.signal(Till.class, "handlers", Till::go);
 
@@ -137,11 +137,7 @@ public abstract class StoredPlainBakeryKit extends OpenedBakery {
     @ParameterizedTest
     @CsvSource(
             delimiter = '|',
-            value = {
-                "lenient | own failure",
-                "lossy   | {grams=500}, last@now",
-                "locked  | locked@then, last@now"
-            })
+            value = {"lenient | own failure", "lossy   | {grams=500}, last@now", "locked  | locked@then, last@now"})
     final void aStepThatANewRunWouldNotTakeReplaysAsItWasTaken(String id, String result) {
         Class<? extends Scenario> type = id.equals("lenient") ? Till.class : Recipe.class;
 

@@ -116,8 +116,9 @@ class LargeTaskSearchTests {
         sql.execute("vacuum analyze");
         assertTableIsLarge();
         // It counts all failed triggers, and does so again only after an hour.
-        await().atMost(LIMIT).until(() -> warnings.stream()
-                .anyMatch(line -> line.contains("'mail' of shop has 200004 failed triggers")));
+        await().atMost(LIMIT)
+                .until(() ->
+                        warnings.stream().anyMatch(line -> line.contains("'mail' of shop has 200004 failed triggers")));
     }
 
     private static List<String> warningsOf(String logger) {
@@ -148,8 +149,9 @@ class LargeTaskSearchTests {
         named(TaskOptions.now().withConcurrencyKey("zebra"))
                 .forEach(options -> jobs.enqueue(Shop.class, Shop::print, options));
         named(TaskOptions.now()).forEach(options -> jobs.enqueue(Shop.class, Shop::pay, options));
-        await().atMost(LIMIT).untilAsserted(() -> assertThat(List.of(count(RETRYING), count(SUCCEEDED), count(DUE)))
-                .containsExactly(3L, 1L, 3L));
+        await().atMost(LIMIT)
+                .untilAsserted(() -> assertThat(List.of(count(RETRYING), count(SUCCEEDED), count(DUE)))
+                        .containsExactly(3L, 1L, 3L));
     }
 
     private static List<TaskOptions> named(TaskOptions due) {

@@ -174,14 +174,16 @@ class JobDefaultsTests {
     @Test
     void with_the_outbox_disabled_a_reactive_transaction_is_warned(CapturedOutput log) {
         ConnectionFactory connections = ConnectionFactories.get("r2dbc:h2:mem:///" + UUID.randomUUID());
-        application("inlay.outbox.enabled=false").withBean(ConnectionFactory.class, () -> connections).run(context -> {
-            TransactionalOperator.create(new R2dbcTransactionManager(connections))
-                    .transactional(context.getBean(JobClient.class).schedule("reactive", LATER))
-                    .block(LIMIT);
+        application("inlay.outbox.enabled=false")
+                .withBean(ConnectionFactory.class, () -> connections)
+                .run(context -> {
+                    TransactionalOperator.create(new R2dbcTransactionManager(connections))
+                            .transactional(context.getBean(JobClient.class).schedule("reactive", LATER))
+                            .block(LIMIT);
 
-            assertThat(names(context)).containsExactly("reactive");
-            assertThat(warnings(log)).hasSize(1);
-        });
+                    assertThat(names(context)).containsExactly("reactive");
+                    assertThat(warnings(log)).hasSize(1);
+                });
     }
 
     @Test
@@ -233,12 +235,10 @@ class JobDefaultsTests {
 
     @Test
     void jobs_are_scheduled_with_the_outbox_disabled_and_the_log_says_that_they_do_not_wait(CapturedOutput log) {
-        withJdbc("inlay.outbox.enabled=false")
-                .withBean(EarlyUser.class)
-                .run(context -> {
-                    assertThat(names(context)).containsExactly("early");
-                    assertThat(warnings(log)).singleElement().asString().contains("inlay.outbox.enabled=true");
-                });
+        withJdbc("inlay.outbox.enabled=false").withBean(EarlyUser.class).run(context -> {
+            assertThat(names(context)).containsExactly("early");
+            assertThat(warnings(log)).singleElement().asString().contains("inlay.outbox.enabled=true");
+        });
     }
 
     @Test
@@ -451,14 +451,16 @@ class JobDefaultsTests {
 
     @Test
     void a_replica_with_its_own_state_file_notices_the_other_one_in_the_outbox() {
-        withJdbc().run(first -> withJdbc().run(second -> {
-            jobs(first).schedule("report", LATER);
-            jobs(second).schedule("report", LATER);
+        withJdbc()
+                .run(first -> withJdbc().run(second -> {
+                    jobs(first).schedule("report", LATER);
+                    jobs(second).schedule("report", LATER);
 
-            await().atMost(LIMIT).untilAsserted(() -> assertThat(
-                            second.getBean(InlayRuntime.class).secondInstanceWarning())
-                    .contains("uses the same database", "inlay.cluster.store"));
-        }));
+                    await().atMost(LIMIT)
+                            .untilAsserted(() -> assertThat(
+                                            second.getBean(InlayRuntime.class).secondInstanceWarning())
+                                    .contains("uses the same database", "inlay.cluster.store"));
+                }));
     }
 
     @Test

@@ -139,9 +139,10 @@ class WorkflowTransactionTests {
     }
 
     private void awaitEmptyOutbox() {
-        await().pollInterval(Duration.ofMillis(20)).atMost(LIMIT).until(() -> bank.admin
-                .queryForList("SELECT id FROM inlay_outbox")
-                .isEmpty());
+        await().pollInterval(Duration.ofMillis(20))
+                .atMost(LIMIT)
+                .until(() ->
+                        bank.admin.queryForList("SELECT id FROM inlay_outbox").isEmpty());
     }
 
     @ParameterizedTest
@@ -291,9 +292,13 @@ class WorkflowTransactionTests {
                 "SELECT id FROM inlay_outbox WHERE rejected = 2 AND message_key = '" + id + "' ORDER BY id",
                 String.class);
         assertThat(rows).hasSize(2);
-        await().atMost(LIMIT).untilAsserted(() -> assertThat(askDashboard("GET", "/outbox"))
-                .contains('"' + rows.get(0) + "-", '"' + rows.get(1) + "-", "the workflow '" + id + "' does not exist")
-                .doesNotContain("early."));
+        await().atMost(LIMIT)
+                .untilAsserted(() -> assertThat(askDashboard("GET", "/outbox"))
+                        .contains(
+                                '"' + rows.get(0) + "-",
+                                '"' + rows.get(1) + "-",
+                                "the workflow '" + id + "' does not exist")
+                        .doesNotContain("early."));
         String listed = askDashboard("GET", "/outbox");
         List<String> ids = rows.stream()
                 .flatMap(row -> Pattern.compile("\"id\":\"(" + row + "-\\w+)")

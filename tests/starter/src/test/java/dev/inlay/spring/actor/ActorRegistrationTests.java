@@ -257,8 +257,9 @@ class ActorRegistrationTests {
     @Test
     @ExtendWith(OutputCaptureExtension.class)
     void explainsWhyAnActorClassFailsAsABean(CapturedOutput output) {
-        application.withBean(GreeterActor.class).run(context -> assertThat(context)
-                .hasFailed());
+        application
+                .withBean(GreeterActor.class)
+                .run(context -> assertThat(context).hasFailed());
         assertThat(output).contains("cure: remove @Component");
     }
 }

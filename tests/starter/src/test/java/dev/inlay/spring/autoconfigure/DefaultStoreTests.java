@@ -103,8 +103,9 @@ class DefaultStoreTests {
             Files.createDirectories(invalid.getParent());
             Files.writeString(invalid, "not a database ".repeat(100));
         }
-        application.withPropertyValues("HOME=" + home).run(context -> assertThat(context)
-                .hasNotFailed());
+        application
+                .withPropertyValues("HOME=" + home)
+                .run(context -> assertThat(context).hasNotFailed());
         assertThat(output).contains("is no SQLite database or is damaged").doesNotContain("init timeout");
     }
 
@@ -280,9 +281,10 @@ class DefaultStoreTests {
                 .withPropertyValues("spring.data.redis.port=" + FreePorts.find())
                 .run(context -> {
                     assertThat(defaultStore(context)).isEqualTo("statestore (state.redis/v1)");
-                    assertThatExceptionOfType(InlayException.class).isThrownBy(() -> context.getBean(StateClient.class)
-                            .save("lost", 1)
-                            .block(LIMIT));
+                    assertThatExceptionOfType(InlayException.class)
+                            .isThrownBy(() -> context.getBean(StateClient.class)
+                                    .save("lost", 1)
+                                    .block(LIMIT));
                 });
     }
 
@@ -296,9 +298,10 @@ class DefaultStoreTests {
                 .run(context -> {
                     assertThat(defaultStore(context)).isEqualTo("statestore (state.sqlite/v1)");
                     // The lock store and the broker have not tried to open their files yet.
-                    assertThat(BootClasses.health(context)).isNotEmpty().allSatisfy((name, health) -> assertThat(
-                                    health.status())
-                            .isEqualTo(name.equals("lockstore") || name.equals("pubsub") ? "UP" : "UNKNOWN"));
+                    assertThat(BootClasses.health(context))
+                            .isNotEmpty()
+                            .allSatisfy((name, health) -> assertThat(health.status())
+                                    .isEqualTo(name.equals("lockstore") || name.equals("pubsub") ? "UP" : "UNKNOWN"));
                 });
     }
 

@@ -205,8 +205,9 @@ class ConfigImportTests {
                 redis.commands().set("limit", "n3w");
                 redis.commands().del("gone");
 
-                await().atMost(Calls.TIMEOUT).untilAsserted(() -> assertThat(seen)
-                        .containsExactlyInAnyOrder("shop.limit=n3w", "shop.gone=null"));
+                await().atMost(Calls.TIMEOUT)
+                        .untilAsserted(
+                                () -> assertThat(seen).containsExactlyInAnyOrder("shop.limit=n3w", "shop.gone=null"));
                 assertThat(environment.getProperty("limit")).isEqualTo("5");
                 assertThat(context.getBean(ConfigurationClient.class).blocking().get("own", "limit"))
                         .containsKey("limit");

@@ -116,13 +116,11 @@ class MethodNameTests {
                 },
                 ONLY_ENQUEUES);
 
-        deploy(
-                List.of(Sms.class, Mail.class),
-                jobs -> {
-                    awaitCalls("Mail delivers 1");
-                    assertThat(methods(jobs)).containsExactly("Mail.poll", "Sms.poll", "deliver.mail", "deliver.sms");
-                    assertThat(status(jobs, "Mail.poll").nextTime()).isEqualTo(due[0]);
-                });
+        deploy(List.of(Sms.class, Mail.class), jobs -> {
+            awaitCalls("Mail delivers 1");
+            assertThat(methods(jobs)).containsExactly("Mail.poll", "Sms.poll", "deliver.mail", "deliver.sms");
+            assertThat(status(jobs, "Mail.poll").nextTime()).isEqualTo(due[0]);
+        });
     }
 
     @Test
@@ -283,17 +281,15 @@ class MethodNameTests {
 
     @Test
     void aTaskRunsOnTheBeanThatSpringInjects() {
-        deploy(
-                List.of(Live.class, Sandbox.class, Spare.class, Preferred.class),
-                jobs -> {
-                    jobs.enqueue(ByPrimary.class, ByPrimary::first);
-                    jobs.enqueue(ByFallback.class, ByFallback::second);
-                    jobs.enqueue(ByPriority.class, ByPriority::third);
-                    jobs.enqueue(Live.class, Live::charge);
+        deploy(List.of(Live.class, Sandbox.class, Spare.class, Preferred.class), jobs -> {
+            jobs.enqueue(ByPrimary.class, ByPrimary::first);
+            jobs.enqueue(ByFallback.class, ByFallback::second);
+            jobs.enqueue(ByPriority.class, ByPriority::third);
+            jobs.enqueue(Live.class, Live::charge);
 
-                    awaitCalls("Sandbox first", "Live second", "Preferred third", "Live charges");
-                    assertThatThrownBy(() -> jobs.enqueue(Gateway.class, Gateway::charge))
-                            .hasMessageContainingAll("Sandbox", "Gateway.charge lacks @Durable");
-                });
+            awaitCalls("Sandbox first", "Live second", "Preferred third", "Live charges");
+            assertThatThrownBy(() -> jobs.enqueue(Gateway.class, Gateway::charge))
+                    .hasMessageContainingAll("Sandbox", "Gateway.charge lacks @Durable");
+        });
     }
 }

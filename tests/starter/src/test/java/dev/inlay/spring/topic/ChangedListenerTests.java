@@ -135,10 +135,12 @@ class ChangedListenerTests {
     }
 
     private static void awaitDeadLetters(InlayRuntime runtime, long count) {
-        await().atMost(LIMIT).untilAsserted(() -> assertThat(
-                        runtime.client(RawTopicClient.class).subscriptions().block(LIMIT))
-                .extracting(SubscriptionStatus::deadLetters)
-                .containsExactly(count, count, count));
+        await().atMost(LIMIT)
+                .untilAsserted(() -> assertThat(runtime.client(RawTopicClient.class)
+                                .subscriptions()
+                                .block(LIMIT))
+                        .extracting(SubscriptionStatus::deadLetters)
+                        .containsExactly(count, count, count));
     }
 
     @Test

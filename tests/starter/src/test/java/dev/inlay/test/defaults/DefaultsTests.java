@@ -105,7 +105,8 @@ class DefaultsTests {
             List<After.Payout> paid = next.getBean(After.class).paid;
             Contracts contracts = next.getBean(InlayRuntime.class).client(Contracts.class);
 
-            await().atMost(LIMIT).until(() -> !paid.isEmpty() && !contracts.waiting().isEmpty());
+            await().atMost(LIMIT)
+                    .until(() -> !paid.isEmpty() && !contracts.waiting().isEmpty());
             assertThat(paid).containsExactly(new After.Payout("control", 500));
             assertThat(contracts.waiting().getFirst().cure()).contains("@JsonAlias(\"amount\")");
         }
@@ -132,14 +133,16 @@ class DefaultsTests {
             throws SQLException {
         try (var context =
                 start(WebApplicationType.NONE, List.of(), "--inlay.workflows.dapr-reminders=" + hasDaprReminders)) {
-            BlockingWorkflowClient workflows = context.getBean(WorkflowClient.class).blocking();
+            BlockingWorkflowClient workflows =
+                    context.getBean(WorkflowClient.class).blocking();
             assertThat(workflows.result(workflows.start(Nap.class, "w", Nap::run), String.class))
                     .isEqualTo("rested");
         }
 
         List<String> keys = stateKeys();
         assertThat(keys).anyMatch(key -> key.endsWith("history-000000"));
-        assertThat(keys.stream().anyMatch(key -> key.endsWith("history-000001"))).isEqualTo(hasKeyOfSecondEvent);
+        assertThat(keys.stream().anyMatch(key -> key.endsWith("history-000001")))
+                .isEqualTo(hasKeyOfSecondEvent);
     }
 
     private List<String> stateKeys() throws SQLException {
@@ -155,9 +158,7 @@ class DefaultsTests {
     }
 
     @ParameterizedTest
-    @CsvSource({
-        "activity-stop-timeout=-1s, 0s for no wait",
-        "compact-history=true, daprd cannot read a compact history"
+    @CsvSource({"activity-stop-timeout=-1s, 0s for no wait", "compact-history=true, daprd cannot read a compact history"
     })
     void aSettingOfWorkflowsThatCannotWorkIsRefused(String setting, String reason) {
         assertThatThrownBy(() -> start(

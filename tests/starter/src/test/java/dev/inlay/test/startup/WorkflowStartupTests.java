@@ -177,10 +177,11 @@ class WorkflowStartupTests {
     @ParameterizedTest
     @MethodSource("faults")
     void anInvalidClassFailsTheStart(Class<?> type, String message) {
-        application(type).run(context -> assertThat(context)
-                .getFailure()
-                .isInstanceOf(InvalidWorkflowException.class)
-                .hasMessageContainingAll(type.getName(), message));
+        application(type)
+                .run(context -> assertThat(context)
+                        .getFailure()
+                        .isInstanceOf(InvalidWorkflowException.class)
+                        .hasMessageContainingAll(type.getName(), message));
     }
 
     @Workflow

@@ -59,11 +59,14 @@ public final class Dashboard {
                 new Page("/actors", "actors", actors::model),
                 new Page("/components", "components", components::list),
                 new Page("/components/{id}", "component", components::find),
-                new Page("/control-plane", "control-plane", parameters -> parameters
-                        .viewer()
-                        .controlPlane()
-                        .switchIfEmpty(Mono.error(
-                                () -> new Page.NotFoundException("There is a control plane on Kubernetes only.")))),
+                new Page(
+                        "/control-plane",
+                        "control-plane",
+                        parameters -> parameters
+                                .viewer()
+                                .controlPlane()
+                                .switchIfEmpty(Mono.error(() ->
+                                        new Page.NotFoundException("There is a control plane on Kubernetes only.")))),
                 new Page("/search", "search", parameters -> Mono.fromSupplier(() -> search.model(parameters))),
                 Page.ofList(JobListPage.PATH, "jobs", new JobListPage(applications)::model),
                 new Page(JobPage.PATH, "job", new JobPage(applications, time)::model),

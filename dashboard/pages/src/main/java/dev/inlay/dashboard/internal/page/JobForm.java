@@ -116,13 +116,12 @@ record JobForm(ApplicationApi api) {
 
     /** Returns false if the item is gone. */
     private Mono<Boolean> change(JobApi jobs, String action, String item, String subject) {
-        String path =
-                switch (action) {
-                    case "retry", "discard" -> FailedTriggers.PATH + "/" + Links.segment(item);
-                    case "cancel" -> JobApi.RUNNING + "/" + Links.segment(item) + "/cancel";
-                    case "delete" -> JobApi.pathOf(item);
-                    default -> JobApi.pathOf(item) + "/" + action;
-                };
+        String path = switch (action) {
+            case "retry", "discard" -> FailedTriggers.PATH + "/" + Links.segment(item);
+            case "cancel" -> JobApi.RUNNING + "/" + Links.segment(item) + "/cancel";
+            case "delete" -> JobApi.pathOf(item);
+            default -> JobApi.pathOf(item) + "/" + action;
+        };
         return send(jobs, action, subject, path)
                 .map(answer -> answer.path("found").asBoolean(true)
                         && answer.path("triggers").asInt(1) > 0);

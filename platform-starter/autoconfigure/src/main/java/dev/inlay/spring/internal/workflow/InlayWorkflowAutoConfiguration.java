@@ -39,9 +39,7 @@ public class InlayWorkflowAutoConfiguration {
     @Bean
     @Lazy
     BeanWorkflows inlayBeanWorkflows(
-            InlayRuntime runtime,
-            ConfigurableListableBeanFactory beans,
-            Environment environment) {
+            InlayRuntime runtime, ConfigurableListableBeanFactory beans, Environment environment) {
         String name = "inlay-workflow";
         return new BeanWorkflows(
                 runtime.client(LazyWorkflows.class),

@@ -24,18 +24,22 @@ public record CallStack(String callee, List<StackFrame> frames) {
 
     /** From the caller of a proxy to the function or method that Inlay has called. */
     public static CallStack ofProxy(Method called) {
-        return new CallStack(called.getName(), WALKER.walk(all -> all.dropWhile(frame ->
-                        isOwn(frame) || !called.getDeclaringClass().isAssignableFrom(frame.getDeclaringClass()))
-                .skip(1)
-                .takeWhile(frame -> !isOwn(frame))
-                .toList()));
+        return new CallStack(
+                called.getName(),
+                WALKER.walk(all -> all.dropWhile(frame ->
+                                isOwn(frame) || !called.getDeclaringClass().isAssignableFrom(frame.getDeclaringClass()))
+                        .skip(1)
+                        .takeWhile(frame -> !isOwn(frame))
+                        .toList()));
     }
 
     /** The same for a method of the workflow's context. */
     public static CallStack ofContext(String called) {
-        return new CallStack(called, WALKER.walk(all -> all.dropWhile(CallStack::isOwn)
-                .takeWhile(frame -> !isOwn(frame))
-                .toList()));
+        return new CallStack(
+                called,
+                WALKER.walk(all -> all.dropWhile(CallStack::isOwn)
+                        .takeWhile(frame -> !isOwn(frame))
+                        .toList()));
     }
 
     public static CallStack ofThread() {

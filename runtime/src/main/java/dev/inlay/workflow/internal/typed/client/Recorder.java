@@ -73,8 +73,9 @@ public final class Recorder {
     /** Creates the proxy, which loads classes, before an event loop would. */
     public <W> W proxy(Class<W> type) {
         WorkflowClass described = catalog.describe(type);
-        return type.cast(
-                proxies.computeIfAbsent(type, absent -> catalog.proxies().create(type, (proxy, method, arguments) -> {
+        return type.cast(proxies.computeIfAbsent(
+                type,
+                absent -> catalog.proxies().create(type, (proxy, method, arguments) -> {
                     Answer answer = ANSWER.orElseThrow(() -> new IllegalStateException(
                             "the proxy of a workflow was called outside of the function that has got it"));
                     WorkflowClass.Handler handler = described.handler(method);

@@ -92,8 +92,7 @@ public record ActivityMethod(
                         && Arrays.equals(each.getParameterTypes(), method.getParameterTypes()));
     }
 
-    private static StoredName nameOf(
-            Class<?> declaration, Activities activities, Method method, String inSource) {
+    private static StoredName nameOf(Class<?> declaration, Activities activities, Method method, String inSource) {
         Activity own = method.getAnnotation(Activity.class);
         List<String> former = new ArrayList<>(own == null ? List.of() : List.of(own.formerNames()));
         boolean isKotlin = KotlinMethods.isKotlin(method);

@@ -162,8 +162,7 @@ public final class Catalog {
 
     /** By {@link Signature#keyOf}. */
     public Map<String, ActivityMethod> activitiesOf(Class<?> declaration) {
-        return activityMethods.computeIfAbsent(
-                declaration, absent -> ActivityMethod.allOf(declaration, annotations));
+        return activityMethods.computeIfAbsent(declaration, absent -> ActivityMethod.allOf(declaration, annotations));
     }
 
     /** Null if the workflow has no queue. */

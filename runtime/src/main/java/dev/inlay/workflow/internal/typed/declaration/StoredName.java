@@ -17,9 +17,7 @@ public record StoredName(String declared, List<String> former, boolean isKotlin)
 
     /** Without repetitions. */
     List<String> all() {
-        return Stream.concat(Stream.of(declared), former.stream())
-                .distinct()
-                .toList();
+        return Stream.concat(Stream.of(declared), former.stream()).distinct().toList();
     }
 
     public boolean matches(String stored) {

@@ -218,7 +218,8 @@ public final class Values implements JsonCodec {
         String problem = type.getTypeName() + loss
                 + " (cure: use records and java.time, and declare the exact types instead of Object or a superclass; mark a field that need not arrive with @JsonIgnore)";
         if (refuses) {
-            throw new CodecException(problem, new IllegalArgumentException("the value would not arrive as it was sent"));
+            throw new CodecException(
+                    problem, new IllegalArgumentException("the value would not arrive as it was sent"));
         } else if (reported.add(type)) {
             LoggerFactory.getLogger("dapr.runtime.wfengine")
                     .warn("A value of a workflow or task is stored, but does not arrive as it was sent: {}", problem);

@@ -78,11 +78,7 @@ public final class WorkflowClass {
         for (Method method : methods) {
             for (Class<? extends Annotation> kind : KINDS) {
                 if (method.isAnnotationPresent(kind) && !byKey.containsKey(Signature.keyOf(method))) {
-                    add(new Handler(
-                            kind,
-                            nameOf(method, events),
-                            Signature.of(type, method),
-                            isConcurrent(method)));
+                    add(new Handler(kind, nameOf(method, events), Signature.of(type, method), isConcurrent(method)));
                 }
             }
         }

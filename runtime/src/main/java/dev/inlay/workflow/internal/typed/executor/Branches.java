@@ -281,8 +281,9 @@ final class Branches {
     /** Before the current branch starts a function. A loop of the root does not expect that a signal changes its collection meanwhile. */
     void awaitFreeThread() {
         Branch branch = current;
-        BooleanSupplier isFree = () -> !isSaturated(branch.suspendedChildren, owner -> owner.lineage()
-                .anyMatch(each -> branch.equals(each.parent) && each.hasWaited));
+        BooleanSupplier isFree = () -> !isSaturated(
+                branch.suspendedChildren,
+                owner -> owner.lineage().anyMatch(each -> branch.equals(each.parent) && each.hasWaited));
         if (!isFree.getAsBoolean()) {
             boolean isRoot = branch.equals(root);
             isRootThrottled |= isRoot;

@@ -194,10 +194,7 @@ final class Cancellation {
         if (forbidsWork()) {
             late.isLate = true;
             late.interrupt(Objects.requireNonNull(ofWorkflow));
-        } else if (late.parent != null
-                && late.parent.isLate
-                && late.parent.interruption != null
-                && version.isThird()) {
+        } else if (late.parent != null && late.parent.isLate && late.parent.interruption != null && version.isThird()) {
             late.isLate = true;
             late.interrupt(late.parent.interruption);
         }

@@ -47,7 +47,9 @@ class CallStackTests {
         shapes.returnFromCleanup();
         assertThatThrownBy(() -> shapes.cleanUp(true)).hasMessage("declined");
 
-        assertThat(stacks).hasSize(14).allSatisfy(stack -> assertThat(stack.isCleanup(true))
-                .isEqualTo(stack.callee().equals("close")));
+        assertThat(stacks)
+                .hasSize(14)
+                .allSatisfy(stack -> assertThat(stack.isCleanup(true))
+                        .isEqualTo(stack.callee().equals("close")));
     }
 }

@@ -75,8 +75,7 @@ class RunCodecTests {
 
     @ParameterizedTest
     @MethodSource("readings")
-    void aRunReadsAValueAsItsVersionOfTheExecutorDoes(
-            Type type, String json, String ofFirst, String ofCurrent) {
+    void aRunReadsAValueAsItsVersionOfTheExecutorDoes(Type type, String json, String ofFirst, String ofCurrent) {
         assertThat(replaying(0, VALUES).<Object>decode(json.getBytes(UTF_8), type))
                 .hasToString(ofFirst);
         assertThat(replaying(2, VALUES).<Object>decode(json.getBytes(UTF_8), type))
@@ -98,8 +97,7 @@ class RunCodecTests {
         if (parent != null) {
             start.getParentInstanceBuilder().setAppID(parent);
         }
-        JsonCodec writer = replaying(2, VALUES)
-                .toCallerOf(new Run("w", 1, start.build()));
+        JsonCodec writer = replaying(2, VALUES).toCallerOf(new Run("w", 1, start.build()));
 
         assertThat(new String(writer.encode(BERLIN, ZonedDateTime.class), UTF_8).contains("Berlin"))
                 .isEqualTo(hasRegion);

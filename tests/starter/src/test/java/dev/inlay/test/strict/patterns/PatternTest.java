@@ -15,11 +15,7 @@ import org.springframework.beans.factory.annotation.Autowired;
  * Common patterns of workflows. The comment of each workflow names its counterpart in temporalio/samples-java. The
  * properties equal those of {@code StrictWorkflowTests}, so that Spring reuses its context.
  */
-@InlayTest(
-        properties = {
-            "spring.main.web-application-type=none",
-            "inlay.workflows.queues.stays.rate=100/s"
-        })
+@InlayTest(properties = {"spring.main.web-application-type=none", "inlay.workflows.queues.stays.rate=100/s"})
 abstract class PatternTest {
 
     @Autowired

@@ -175,25 +175,33 @@ class JsonSettingsTests {
                         "WRITE_DATES_AS_TIMESTAMPS -WRITE_DATE_TIMESTAMPS_AS_NANOSECONDS -READ_DATE_TIMESTAMPS_AS_NANOSECONDS"),
                 row("times in seconds", JsonSettingsTests::inSeconds),
                 row("times that are only written", mapper -> mapper.writes(LocalDateTime.class, SECONDS::format)),
-                row("longs as text", mapper -> mapper.writes(Long.class, String::valueOf)
-                        .writes(long.class, String::valueOf)),
+                row(
+                        "longs as text",
+                        mapper -> mapper.writes(Long.class, String::valueOf).writes(long.class, String::valueOf)),
                 row(
                         "decimals as rounded text",
-                        mapper -> mapper.writes(BigDecimal.class, price -> price.setScale(2, RoundingMode.HALF_UP)
-                                .toPlainString())),
+                        mapper -> mapper.writes(
+                                BigDecimal.class,
+                                price -> price.setScale(2, RoundingMode.HALF_UP).toPlainString())),
                 row("trimmed texts", mapper -> mapper.reads(String.class, String::trim)),
                 row("null as an empty text", mapper -> mapper.writesNullAs("")),
                 row("snake case", mapper -> inSeconds(mapper).snakeCase()),
-                row("non_null", mapper -> mapper.include(Include.NON_NULL)
-                        .set("FAIL_ON_MISSING_CREATOR_PROPERTIES", true)),
+                row(
+                        "non_null",
+                        mapper -> mapper.include(Include.NON_NULL).set("FAIL_ON_MISSING_CREATOR_PROPERTIES", true)),
                 row("non_empty", mapper -> mapper.include(Include.NON_EMPTY)),
-                row("non_default", mapper -> mapper.include(Include.NON_DEFAULT)
-                        .set("FAIL_ON_NULL_FOR_PRIMITIVES", true)),
-                row("fields instead of getters", mapper -> mapper.visibility(PropertyAccessor.FIELD, Visibility.ANY)
-                        .visibility(PropertyAccessor.GETTER, Visibility.NONE)
-                        .visibility(PropertyAccessor.IS_GETTER, Visibility.NONE)),
-                row("only fields", mapper -> mapper.visibility(PropertyAccessor.ALL, Visibility.NONE)
-                        .visibility(PropertyAccessor.FIELD, Visibility.ANY)),
+                row(
+                        "non_default",
+                        mapper -> mapper.include(Include.NON_DEFAULT).set("FAIL_ON_NULL_FOR_PRIMITIVES", true)),
+                row(
+                        "fields instead of getters",
+                        mapper -> mapper.visibility(PropertyAccessor.FIELD, Visibility.ANY)
+                                .visibility(PropertyAccessor.GETTER, Visibility.NONE)
+                                .visibility(PropertyAccessor.IS_GETTER, Visibility.NONE)),
+                row(
+                        "only fields",
+                        mapper -> mapper.visibility(PropertyAccessor.ALL, Visibility.NONE)
+                                .visibility(PropertyAccessor.FIELD, Visibility.ANY)),
                 row("WRAP_ROOT_VALUE"),
                 row("UNWRAP_ROOT_VALUE"),
                 row("WRAP_ROOT_VALUE UNWRAP_ROOT_VALUE"),

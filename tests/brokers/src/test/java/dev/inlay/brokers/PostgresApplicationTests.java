@@ -175,7 +175,7 @@ class PostgresApplicationTests {
                         + "&tunnelPort=" + server.port(),
                 "spring.datasource.username=postgres"));
 
-        assertThat(keys("state")).containsExactly("shop||order");
+        assertThat(keys("inlay_state")).containsExactly("shop||order");
     }
 
     @Test
@@ -201,7 +201,7 @@ class PostgresApplicationTests {
                         .isEqualTo(start);
             }
         }
-        assertThat(keys("shop.state")).contains("shop||order", "shop||Counter||a||state");
+        assertThat(keys("shop.inlay_state")).contains("shop||order", "shop||Counter||a||state");
     }
 
     @Test
@@ -233,7 +233,7 @@ class PostgresApplicationTests {
                         "spring.datasource.url=jdbc:" + address() + "?currentSchema=shop")
                 .initializers(context -> context.getBeanFactory().registerSingleton("details", details)));
 
-        assertThat(keys("public.state")).containsExactly("shop||order");
+        assertThat(keys("public.inlay_state")).containsExactly("shop||order");
         assertThat(sql.queryForList("select tablename from pg_tables", String.class))
                 .contains("inlay_pubsub_messages", "inlay_locks");
     }
@@ -242,7 +242,7 @@ class PostgresApplicationTests {
     void an_application_that_does_not_ask_for_it_keeps_its_store() {
         save(application("spring.datasource.url=" + server.jdbcUrl(database)));
 
-        assertThat(sql.queryForObject("select to_regclass('state')", String.class))
+        assertThat(sql.queryForObject("select to_regclass('inlay_state')", String.class))
                 .isNull();
     }
 

@@ -11,12 +11,13 @@ updates:
       # Applications get these libraries through the starters, and each starter stays on its generation of Spring Boot.
       - dependency-name: '*'
         update-types: ['version-update:semver-major']
-      # pom.xml says why these stay on their lines.
+      # Decision 0003 says why these stay on their lines.
       - dependency-name: 'io.grpc:*'
         update-types: ['version-update:semver-minor']
       - dependency-name: 'io.fabric8:*'
         update-types: ['version-update:semver-minor']
-      - dependency-name: 'org.jetbrains.pty4j:*'
+      - dependency-name: 'net.jqwik:*'
+        update-types: ['version-update:semver-minor']
 
   # Not tests/sdk, which pins the versions of Dapr's SDKs that must keep working.
   - package-ecosystem: npm

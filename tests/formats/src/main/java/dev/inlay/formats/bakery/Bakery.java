@@ -38,7 +38,6 @@ class Bakery {
                 "--HOME=" + home,
                 "--inlay.isolated=false",
                 "--inlay.host-address=127.0.0.1",
-                "--inlay.defaults=3",
                 // The inbox deletes its ids by the real clock.
                 "--inlay.inbox.retention=36500d",
                 "--inlay.background.keep-alive=false",

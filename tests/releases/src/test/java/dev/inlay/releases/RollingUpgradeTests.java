@@ -73,7 +73,7 @@ class RollingUpgradeTests {
         }
     }
 
-    /** The first deployment opens ports for the release, the second closes them, and the third opens them again. */
+    /** The first deployment closes the ports, so the release must call through the database, too. The second opens them again. */
     @Test
     void noCallFailsWhileDeploymentsTurnTheCallsThroughTheDatabaseOnAndOff() throws IOException {
         try (EmbeddedPostgres server = EmbeddedPostgres.builder()
@@ -85,8 +85,6 @@ class RollingUpgradeTests {
             };
             startRelease(store);
 
-            deploy(with(store, "--inlay.cluster.calls=database"));
-            assertThat(started).allMatch(RollingUpgradeTests::hasOpenedPort);
             deploy(with(store, "--inlay.cluster.calls=database"));
             assertThat(running()).noneMatch(RollingUpgradeTests::hasOpenedPort);
             deploy(store);

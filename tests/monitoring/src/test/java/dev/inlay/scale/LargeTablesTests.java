@@ -113,19 +113,19 @@ class LargeTablesTests {
         for (String id : List.of("first", "second", "third")) {
             workflows.blocking().start(Order.class, id, Order::run);
         }
-        await().atMost(LIMIT).until(() -> count("state_workflows") == 3);
+        await().atMost(LIMIT).until(() -> count("inlay_state_workflows") == 3);
         sql.update("""
-                insert into state_workflows (app, instance_id, revision, name, version, status, created_at, updated_at, tags)
+                insert into inlay_state_workflows (app, instance_id, revision, name, version, status, created_at, updated_at, tags)
                 select app, 'order-' || copy, revision, name, version, case when copy % 1000 = 0 then 'FAILED' else 'COMPLETED' end,
                   created_at - 1000001 + copy, updated_at, '{"shop":"east"}'
-                from (select * from state_workflows where instance_id = 'first' offset 0) workflow, generate_series(1, ?) copy""", MILLION);
+                from (select * from inlay_state_workflows where instance_id = 'first' offset 0) workflow, generate_series(1, ?) copy""", MILLION);
         sql.update(
-                "insert into state_workflow_tags select app, 'shop=east', created_at, instance_id from state_workflows"
+                "insert into inlay_state_workflow_tags select app, 'shop=east', created_at, instance_id from inlay_state_workflows"
                         + " where instance_id like 'order-%'");
         sql.update("""
-                insert into state (key, value, etag)
+                insert into inlay_state (key, value, etag)
                 select replace(key, 'first', 'order-' || copy), '', etag
-                from (select * from state where key like '%||first||%' limit 1) workflow, generate_series(1, ?) copy""", MILLION);
+                from (select * from inlay_state where key like '%||first||%' limit 1) workflow, generate_series(1, ?) copy""", MILLION);
     }
 
     private static long count(String rows) {
@@ -165,7 +165,7 @@ class LargeTablesTests {
 
     @Test
     void theTablesAreLarge() {
-        assertThat(List.of("inlay_cluster_jobs", "state_workflows", "state_workflow_tags", "state"))
+        assertThat(List.of("inlay_cluster_jobs", "inlay_state_workflows", "inlay_state_workflow_tags", "inlay_state"))
                 .allSatisfy(table -> assertThat(count(table)).as(table).isGreaterThanOrEqualTo(MILLION));
     }
 

@@ -225,8 +225,8 @@ class TransactionalStateTests {
                     !ledger.isPostgres
                             ? "insert into state (id, value, isbinary, eTag) values ('ledger||raced', '1', false, 'e')"
                             : ledger.isV1
-                                    ? "insert into state (key, value, isbinary) values ('ledger||raced', '1', false)"
-                                    : "insert into state (key, value) values ('ledger||raced', '1')");
+                                    ? "insert into inlay_state (key, value, isbinary) values ('ledger||raced', '1', false)"
+                                    : "insert into inlay_state (key, value) values ('ledger||raced', '1')");
             lost = loser.subscribeOn(Schedulers.boundedElastic()).toFuture();
             await().atMost(LIMIT).until(ledger::hasStatementThatWaitsForLock);
             winner.commit();
@@ -294,7 +294,7 @@ class TransactionalStateTests {
                         .then(ledger.state.entry("brief", Integer.class).single())
                         .doOnNext(entry -> assertThat(entry.expiresAt())
                                 .isAfter(Instant.now().plus(Duration.ofMinutes(50))))
-                        .then(ledger.sql("update state set " + (ledger.isV1 ? "expiredate" : "expires_at")
+                        .then(ledger.sql("update inlay_state set " + (ledger.isV1 ? "expiredate" : "expires_at")
                                 + " = statement_timestamp() where key = 'ledger||brief' and "
                                 + (ledger.isV1 ? "expiredate" : "expires_at") + " > now() + interval '1 hour'"))
                         .then(ledger.state.get("brief", Integer.class).hasElement())
@@ -317,7 +317,7 @@ class TransactionalStateTests {
     @ParameterizedTest(autoCloseArguments = false)
     @MethodSource("onPostgres")
     void a_table_of_the_same_name_in_another_schema_is_refused(RunningLedger ledger) {
-        ledger.admin.execute("create schema tenant; create table tenant.state (like public.state including all)");
+        ledger.admin.execute("create schema tenant; create table tenant.inlay_state (like public.inlay_state including all)");
 
         assertThatThrownBy(() -> ledger.inTransaction(ledger.state
                                 .save("tenant", 1)
@@ -339,8 +339,8 @@ class TransactionalStateTests {
         rollBack(ledger, increment);
 
         assertThat(ledger.admin.queryForList(
-                        "select " + (ledger.isV1 ? "concat(value)" : "encode(value, 'escape')") + " from state where "
-                                + (ledger.isPostgres ? "key" : "id") + " like 'ledger||Counter||1||%'",
+                        "select " + (ledger.isV1 ? "concat(value)" : "encode(value, 'escape')")
+                                + (ledger.isPostgres ? " from inlay_state where key" : " from state where id") + " like 'ledger||Counter||1||%'",
                         String.class))
                 .contains("2");
     }
@@ -371,7 +371,7 @@ class TransactionalStateTests {
                         .count()
                         .doOnNext(count -> assertThat(count).isEqualTo(50)));
 
-        assertThat(ledger.admin.queryForList("select key from state where key like 'ledger||many-%'"))
+        assertThat(ledger.admin.queryForList("select key from inlay_state where key like 'ledger||many-%'"))
                 .isEmpty();
     }
 

@@ -81,6 +81,7 @@ class OddInstanceTests {
                         "instance=" + instance,
                         "inlay.outbox.create-tables=true",
                         "inlay.cluster.store=" + store,
+                        "inlay.cluster.calls=network",
                         "inlay.cluster.metadata." + (store.equals("redis") ? "keyPrefix" : "tablePrefix") + "="
                                 + appId.replace('-', '_') + "_",
                         "inlay.components.clock.type=bindings.cron",

@@ -13,6 +13,7 @@ import org.springframework.boot.autoconfigure.condition.ConditionalOnBean;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingBean;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnProperty;
 import org.springframework.context.annotation.Bean;
+import org.springframework.context.annotation.Lazy;
 
 /** {@link AutoConfiguration Auto-configuration} for tests: notes the events that the application publishes, and the tasks that it enqueues. */
 @AutoConfiguration(after = InlayAutoConfiguration.class)
@@ -27,7 +28,9 @@ public class InlayTestAutoConfiguration {
         return new TestEvents(runtime, json);
     }
 
+    /** Never lazy, because a lazy bean with a field for the client of jobs would start the outbox. */
     @Bean
+    @Lazy(false)
     @ConditionalOnBean(InlayRuntime.class)
     TestTasks inlayTestTasks(InlayRuntime runtime) {
         return new TestTasks(runtime);

@@ -176,8 +176,8 @@ class JobOutboxTests {
     }
 
     @Test
-    void by_default_a_job_is_scheduled_at_once_and_no_table_is_created() {
-        startJdbc();
+    void without_the_outbox_for_jobs_a_job_is_scheduled_at_once_and_no_table_is_created() {
+        startJdbc("--inlay.outbox.jobs=false");
 
         rollBack(shop.getBean(JobClient.class), jobs -> jobs.schedule("at once", LATER));
 

@@ -129,22 +129,21 @@ abstract class TaskShops {
 
     record Shop(String name, ConfigurableApplicationContext context) {
 
-        static Shop start(String name, String property) {
+        static Shop start(String name, String... properties) {
             new JdbcTemplate(database("postgres")).execute("create database " + name);
+            Stream<String> common = Stream.of(
+                    "--spring.application.name=" + name,
+                    "--spring.datasource.url=" + postgres.getJdbcUrl("postgres", name),
+                    "--spring.r2dbc.url=r2dbc:postgresql://postgres@localhost:" + postgres.getPort() + "/" + name,
+                    "--inlay.background.context.mdc=user",
+                    "--inlay.host-address=127.0.0.1",
+                    "--inlay.isolated=false",
+                    "--HOME=" + home);
             return new Shop(
                     name,
                     new SpringApplicationBuilder(Application.class)
                             .web(WebApplicationType.NONE)
-                            .run(
-                                    property,
-                                    "--spring.application.name=" + name,
-                                    "--spring.datasource.url=" + postgres.getJdbcUrl("postgres", name),
-                                    "--spring.r2dbc.url=r2dbc:postgresql://postgres@localhost:" + postgres.getPort()
-                                            + "/" + name,
-                                    "--inlay.background.context.mdc=user",
-                                    "--inlay.host-address=127.0.0.1",
-                                    "--inlay.isolated=false",
-                                    "--HOME=" + home));
+                            .run(Stream.concat(Stream.of(properties), common).toArray(String[]::new)));
         }
 
         JobClient client() {
@@ -211,12 +210,12 @@ abstract class TaskShops {
     private static void start() throws IOException {
         home = Files.createTempDirectory("shops");
         postgres = EmbeddedPostgres.builder().setPGStartupWait(LIMIT).start();
-        cluster = Shop.start("cluster", "--inlay.cluster.store=postgresql");
-        alone = Shop.start("alone", "--inlay.outbox.jobs=true");
+        cluster = Shop.start("cluster", "--inlay.cluster.store=postgresql", "--inlay.outbox.jobs=false");
+        alone = Shop.start("alone");
         cluster.inJpa(status -> cluster.send("first"));
         cluster.assertRuns("first");
         assertThat(cluster.sql().queryForList("select 1 from pg_tables where tablename like '%outbox%'"))
-                .as("a cluster needs no outbox")
+                .as("the tasks of a cluster need no outbox")
                 .isEmpty();
         RUNS.clear();
     }

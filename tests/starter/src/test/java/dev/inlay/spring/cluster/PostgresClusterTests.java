@@ -311,12 +311,12 @@ class PostgresClusterTests {
 
     @Test
     void aUserWhoCannotCreateTheMailboxTableStartsUnlessThePropertyDemandsIt() {
-        start(Worker.class, "worker", "a").close();
+        start(Worker.class, "worker", "a", "inlay.cluster.calls=network").close();
         sql("create role clerk login; revoke create on schema public from public;"
                 + " grant select, insert, update, delete on all tables in schema public to clerk");
         user = "clerk";
 
-        assertThat(start(Worker.class, "worker", "b", "inlay.cluster.calls=auto")
+        assertThat(start(Worker.class, "worker", "b")
                         .getBean(InlayRuntime.class)
                         .clusterStatus()
                         .hasLease())

@@ -98,7 +98,10 @@ final class KafkaSettings {
         this.appId = context.app().appId();
         this.format = new RecordFormat(metadata.flag("escapeHeaders"), excluded(metadata));
         this.redelivery = Redelivery.of(metadata);
-        common.put(CommonClientConfigs.BOOTSTRAP_SERVERS_CONFIG, brokers());
+        // Kafka's client refuses an empty entry, such as the one after the last comma of a template.
+        common.put(
+                CommonClientConfigs.BOOTSTRAP_SERVERS_CONFIG,
+                Stream.of(brokers().split(",")).map(String::strip).filter(broker -> !broker.isEmpty()).toList());
         common.put(CommonClientConfigs.REQUEST_TIMEOUT_MS_CONFIG, requestMillis());
         putMillis(common, CommonClientConfigs.METADATA_MAX_AGE_CONFIG, "clientConnectionTopicMetadataRefreshInterval");
         putMillis(common, CommonClientConfigs.SOCKET_CONNECTION_SETUP_TIMEOUT_MS_CONFIG, "dialTimeout");

@@ -27,6 +27,14 @@ class KafkaSettingsTests {
     }
 
     @Test
+    void empty_entries_among_the_brokers_are_ignored() {
+        KafkaSettings settings = settings(MANIFEST.with("brokers", "a:1,, b:2, "));
+
+        assertThat(new ProducerConfig(settings.producer()).getList(ProducerConfig.BOOTSTRAP_SERVERS_CONFIG))
+                .containsExactly("a:1", "b:2");
+    }
+
+    @Test
     void a_retry_interval_without_unit_is_in_milliseconds() {
         assertThat(redelivery(Map.of()).backoff()).isEqualTo(Backoff.STANDARD);
         assertThat(redelivery(Map.of("consumeRetryInterval", "250")).backoff().first())

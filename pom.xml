@@ -66,9 +66,9 @@
     <oldest-grpc.version>1.80.0</oldest-grpc.version>
     <oldest-protobuf.version>3.25.8</oldest-protobuf.version>
     <dapr-sdk.version>1.19.0</dapr-sdk.version>
-    <!-- The last versions of these two in Maven's repository. -->
+    <!-- The last complete versions of these two in Maven's repository. -->
     <dapr-sdk-actors.version>1.17.0-rc-4</dapr-sdk-actors.version>
-    <dapr-sdk-springboot.version>1.17.0</dapr-sdk-springboot.version>
+    <dapr-sdk-springboot.version>1.16.1</dapr-sdk-springboot.version>
     <resilience4j.version>2.4.0</resilience4j.version>
     <cel.version>0.6.1</cel.version>
     <cron-utils.version>9.2.1</cron-utils.version>

@@ -57,7 +57,7 @@ public enum CommonError implements ErrorCode {
     /**
      * The runtime received a call for its application, but the application accepts none.
      *
-     * <p>Start the sidecar with {@code --app-port}. With the starter, add {@code spring-boot-starter-web} or {@code
+     * <p>Start the sidecar with {@code --app-port}. With the starter, add {@code spring-boot-starter-webmvc} or {@code
      * -webflux} to the application.
      */
     APP_CHANNEL_NIL("ERR_APP_CHANNEL_NIL", Category.COMMON, 500, GrpcStatus.INTERNAL, "app channel is not initialized"),

@@ -5,6 +5,7 @@ import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.OptionalLong;
 import java.util.Set;
 
@@ -183,7 +184,7 @@ final class DisseminationRounds {
                 .map(Map.Entry::getKey)
                 .toList();
         for (long stream : admitted) {
-            ActorHost host = newcomers.remove(stream).host;
+            ActorHost host = Objects.requireNonNull(newcomers.remove(stream)).host;
             members.put(stream, host);
             registry.put(stream, host);
         }
@@ -199,7 +200,7 @@ final class DisseminationRounds {
 
     private void removeLateMembers(long now) {
         for (long stream : awaited) {
-            ActorHost host = members.remove(stream);
+            ActorHost host = Objects.requireNonNull(members.remove(stream));
             registry.remove(stream);
             claims.endAt(stream, now + times.lease().toNanos());
             Duration exclusion = slowHosts.recordDelay(host.name(), now);

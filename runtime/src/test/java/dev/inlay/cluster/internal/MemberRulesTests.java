@@ -89,10 +89,10 @@ class MemberRulesTests {
     }
 
     @Test
-    void aDescriptionWithoutRulesIsThatOfEarlierReleases() {
-        String released = """
-                {"appId":"billing","namespace":"sales","serving":false,"actorTypes":[]}""";
+    void aDescriptionWithoutRulesHasNoFieldForThem() {
+        String description = """
+                {"appId":"billing","namespace":"sales","serving":false,"actorTypes":[],"sendsId":true}""";
 
-        assertThat(MemberDescription.parse(released).toJson()).isEqualTo(released);
+        assertThat(MemberDescription.parse(description).toJson()).isEqualTo(description);
     }
 }

@@ -80,7 +80,7 @@ class StartupClassesTests {
         assertThat(added.values().stream().mapToLong(Long::longValue).sum())
                 .as("""
                         Classes that the slim starter adds to the start of a web application. Load the new ones on first use, or, if \
-                        every start needs them, set BUDGET in StartupClassesTests to 3 %% above the count, also for -Pboot4. \
+                        every start needs them, set BUDGET in StartupClassesTests to 3 %% above the count, also for -Pboot3. \
                         By package: %s
                         """, added)
                 .isLessThanOrEqualTo(BUDGET);

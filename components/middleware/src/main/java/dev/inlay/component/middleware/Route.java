@@ -7,6 +7,7 @@ import dev.inlay.message.InvokeRequest;
 import dev.inlay.message.MethodPath;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -77,7 +78,7 @@ record Route(Pattern pattern, List<String> variables, String target) {
         }
         QueryValues query = QueryValues.parse(request.query());
         for (int i = 0; i < variables.size(); i++) {
-            query.add(variables.get(i), matcher.group(i + 1));
+            query.add(variables.get(i), Objects.requireNonNull(matcher.group(i + 1)));
         }
         return request.withMethod(target).withQuery(query.encode());
     }

@@ -19,7 +19,8 @@ final class ClusterOptions extends ClusterClientOptions {
         super(options);
     }
 
-    /** Overrides a method of Lettuce 7. It is the only setting for both cases, so the caller has to tell them apart. */
+    /** Only Lettuce 7 calls this. It is the only setting for both cases, so the caller has to tell them apart. */
+    @Override
     public boolean isRejectCommandsWhileDisconnected() {
         return StackWalker.getInstance()
                 .walk(frames -> frames.skip(1).limit(1).noneMatch(caller -> ROUTER.equals(caller.getClassName())));

@@ -41,7 +41,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** The settings of a REST API neither change nor fail a value of a workflow or task. The profile boot4 tests Jackson 3. */
+/** The settings of a REST API neither change nor fail a value of a workflow or task. The profile boot3 tests Jackson 2. */
 class JsonSettingsTests {
 
     private static final ZonedDateTime BERLIN = ZonedDateTime.parse("2031-03-01T00:30:05.123456+01:00[Europe/Berlin]");

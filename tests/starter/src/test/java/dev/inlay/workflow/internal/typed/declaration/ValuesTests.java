@@ -52,7 +52,7 @@ import org.springframework.boot.test.context.runner.ApplicationContextRunner;
 import org.springframework.boot.test.system.CapturedOutput;
 import org.springframework.boot.test.system.OutputCaptureExtension;
 
-/** With the mapper of Spring Boot, so that the profile boot4 tests Jackson 3. The contexts have no runtime. */
+/** With the mapper of Spring Boot, so that the profile boot3 tests Jackson 2. The contexts have no runtime. */
 @ExtendWith(OutputCaptureExtension.class)
 class ValuesTests {
 

@@ -536,6 +536,18 @@
   <build>
     <outputDirectory>${project.build.directory}/${classes.folder}classes</outputDirectory>
     <testOutputDirectory>${project.build.directory}/${classes.folder}test-classes</testOutputDirectory>
+    <resources>
+      <resource>
+        <directory>${project.basedir}/src/main/resources</directory>
+      </resource>
+      <resource>
+        <!-- Copies nothing, but creates the folder of the classes. Without it, the compiler warns in each module that has only tests. -->
+        <directory>${maven.multiModuleProjectDirectory}/config/test</directory>
+        <excludes>
+          <exclude>**</exclude>
+        </excludes>
+      </resource>
+    </resources>
     <testResources>
       <testResource>
         <directory>${project.basedir}/src/test/resources</directory>

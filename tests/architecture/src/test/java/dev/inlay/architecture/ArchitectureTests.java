@@ -28,6 +28,8 @@ import com.tngtech.archunit.lang.ArchCondition;
 import com.tngtech.archunit.lang.ArchRule;
 import com.tngtech.archunit.lang.ConditionEvents;
 import com.tngtech.archunit.lang.SimpleConditionEvent;
+import com.tngtech.archunit.library.dependencies.SliceAssignment;
+import com.tngtech.archunit.library.dependencies.SliceIdentifier;
 import dev.inlay.RuntimeOptions;
 import dev.inlay.api.ApiConfiguration;
 import java.time.Duration;
@@ -117,8 +119,6 @@ class ArchitectureTests {
             .beFreeOfCycles()
             // Component modules share the package prefix dev.inlay.component, but are separate modules.
             .ignoreDependency(resideInAnyPackage(COMPONENT_MODULES), alwaysTrue())
-            // In the signature of the deprecated method read, which was released and so cannot be removed.
-            .ignoreDependency(ApiConfiguration.class, RuntimeOptions.class)
             .because("it must be possible to understand a building block without the others");
 
     @ArchTest
@@ -271,13 +271,11 @@ class ArchitectureTests {
 
     @ArchTest
     static void theRootPackageCanBePartOfACycle(JavaClasses classes) {
-        ArchRule withoutExceptions = slices().assignedFrom(new Packages("dev.inlay.", name -> true))
-                .should()
-                .beFreeOfCycles();
+        SliceAssignment packages = new Packages("dev.inlay.", name -> true);
 
-        assertThatThrownBy(
-                        () -> withoutExceptions.check(classes.that(resideInAnyPackage("dev.inlay", "dev.inlay.api"))))
-                .hasMessageContaining("ApiConfiguration.read");
+        assertThat(packages.getIdentifierOf(classes.get(RuntimeOptions.class)))
+                .isNotEqualTo(SliceIdentifier.ignore())
+                .isNotEqualTo(packages.getIdentifierOf(classes.get(ApiConfiguration.class)));
     }
 
     @ArchTest

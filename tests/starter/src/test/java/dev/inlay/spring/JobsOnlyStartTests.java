@@ -68,7 +68,7 @@ class JobsOnlyStartTests {
         port = FreePorts.find();
         Path built = Path.of(
                 "../startup-applications/jobs/target",
-                SpringBootVersion.getVersion().startsWith("3.") ? "" : "boot4");
+                SpringBootVersion.getVersion().startsWith("3.") ? "boot3" : "");
         List<String> command = List.of(
                 Path.of(System.getProperty("java.home"), "bin", "java").toString(),
                 "-XX:TieredStopAtLevel=1",

@@ -101,9 +101,9 @@ class StartupClassesTests {
     void theClassesThatTheSlimStarterAddsAreListedForPreloading() throws IOException {
         Path lists = STARTERS.resolve("autoconfigure/src/main/resources/META-INF/inlay");
 
-        checkList(lists.resolve("startup-classes"), withoutSpring(slimWithoutPort.verifiedBeyond(plain)), IS_BOOT_3);
+        checkList(lists.resolve("startup-classes"), withoutSpring(slimWithoutPort.verifiedBeyond(plain)), !IS_BOOT_3);
         checkList(
-                lists.resolve("startup-classes-port"), withoutSpring(slim.verifiedBeyond(slimWithoutPort)), IS_BOOT_3);
+                lists.resolve("startup-classes-port"), withoutSpring(slim.verifiedBeyond(slimWithoutPort)), !IS_BOOT_3);
     }
 
     private static List<String> withoutSpring(List<String> classes) {
@@ -182,7 +182,7 @@ class StartupClassesTests {
     private record Application(ChildProcess process, int port, Path classLog) implements AutoCloseable {
 
         private static Path built(String name) {
-            return Path.of("../startup-applications", name, "target", IS_BOOT_3 ? "" : "boot4");
+            return Path.of("../startup-applications", name, "target", IS_BOOT_3 ? "boot3" : "");
         }
 
         static String libraries(String name) throws IOException {

@@ -81,7 +81,7 @@ public final class StartupBenchmark {
     private static List<Lineup> withJobs(Rig rig) throws IOException {
         Postgres postgres = rig.own(new Postgres());
         List<String> properties = new ArrayList<>(postgres.clusterProperties(postgres.newDatabase("start")));
-        properties.addAll(List.of("--spring.application.name=shop"));
+        properties.add("--spring.application.name=shop");
         Application plain = Application.built(rig, Contender.RAW, "jdbc").with(List.copyOf(properties));
         Application inlay = Application.built(rig, Contender.EMBEDDED, "jobs").with(List.copyOf(properties));
         properties.add("--db-scheduler");

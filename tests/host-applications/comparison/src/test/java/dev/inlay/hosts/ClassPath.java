@@ -9,12 +9,9 @@ import java.util.List;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.springframework.boot.SpringBootVersion;
 
 /** What a module beside this one needs at run time, as the build has recorded it. */
 record ClassPath(List<Path> entries) {
-
-    static final boolean IS_BOOT_3 = SpringBootVersion.getVersion().startsWith("3.");
 
     /** The profiles of the build have folders of their own. */
     private static final Path BUILD_FOLDER =

@@ -27,7 +27,7 @@ import org.springframework.beans.factory.annotation.Autowired;
 import org.springframework.boot.autoconfigure.SpringBootApplication;
 import org.springframework.context.annotation.Import;
 
-/** With version 2 of the defaults, each value arrives as it was sent or is refused before it has an effect. */
+/** Each value arrives as it was sent or is refused before it has an effect. */
 @InlayTest(
         properties = {
             "spring.main.web-application-type=none",

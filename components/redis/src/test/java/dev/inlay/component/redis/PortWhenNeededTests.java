@@ -177,11 +177,11 @@ class PortWhenNeededTests {
     }
 
     @Test
-    void aCallerThatFindsNoInstanceNamesTheProperty() {
+    void aCallerWithoutAPortThatFindsNoInstanceNamesTheAppId() {
         InlayRuntime billing = startWithoutPort("billing", "");
 
         assertThatThrownBy(() ->
                         billing.invoke().get("shop", "orders", String.class).block(LIMIT))
-                .hasMessageContainingAll("no instance of shop found", "inlay.start.port=always");
+                .hasMessageContainingAll("no instance of shop found", "with app id 'shop'");
     }
 }

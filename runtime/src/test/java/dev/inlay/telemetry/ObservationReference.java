@@ -69,6 +69,9 @@ final class ObservationReference {
                 span too; keys of spans are on the span only. Micrometer adds the key `error` to every timer: the class of
                 the error, or `none`.
 
+                Spring Boot 4.2 records the timers `<name>.active` only with `management.metrics.observations.include-active-long-task-timer=true`.
+                Those of `inlay.actor.client` and `inlay.jobs.trigger`, which Inlay's alerts and dashboard query, are always recorded.
+
                 | timer | span | what is observed |
                 |---|---|---|
                 """, GeneratedPage.command(ObservationReferenceTests.class)));

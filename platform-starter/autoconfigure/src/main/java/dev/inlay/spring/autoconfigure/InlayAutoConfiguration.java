@@ -212,7 +212,10 @@ public class InlayAutoConfiguration {
                 builder.observations(registry);
                 // Only here, because Actuator's observations have created it already. Without Actuator,
                 // an application's own MeterRegistry may depend on a client of the runtime.
-                meters.ifUnique(builder::meters);
+                meters.ifUnique(unique -> {
+                    builder.meters(unique);
+                    registry.observationConfig().observationHandler(new ActiveTimers(unique));
+                });
             });
             propagator.ifUnique(builder::propagator);
             circuitBreakers.ifUnique(builder::circuitBreakers);

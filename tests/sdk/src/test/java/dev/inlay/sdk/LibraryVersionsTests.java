@@ -43,18 +43,13 @@ class LibraryVersionsTests {
     }
 
     @Test
-    void mixedVersionsOfGrpcAreAWarningWithTheVersionsAndTheCure() throws IOException {
+    void aFailedStartNamesMixedVersionsOfGrpcAndTheCure() throws IOException {
         use("1.14.2", "dapr-sdk", "dapr-sdk-autogen");
         useGrpcOfSdk();
 
-        try (ScriptProcess application = start()) {
-            application.awaitLine("Started LibraryUser");
-
-            assertThat(application.output())
-                    .contains("calls with gRPC can fail", "io.grpc:grpc-core:1.69.0", "io.grpc:grpc-netty:1.")
-                    .contains("import io.grpc:grpc-bom:1.")
-                    .doesNotContain("grpc-bom:1.69.0");
-        }
+        assertThat(failureReport())
+                .contains("io.grpc:grpc-core:1.69.0", "io.grpc:grpc-netty:1.", "import io.grpc:grpc-bom:1.")
+                .doesNotContain("grpc-bom:1.69.0");
     }
 
     @Test

@@ -162,8 +162,9 @@ class ArchitectureTests {
     @ArchTest
     static final ArchRule noThreadDelaysTheEndOfTheProcess = noClasses()
             .should()
-            .callMethodWhere(access("disposes of a scheduler gracefully", access -> access.getName()
-                    .equals("disposeGracefully")))
+            .callMethodWhere(access(
+                    "disposes of a scheduler gracefully",
+                    access -> access.getName().equals("disposeGracefully")))
             .because(
                     "Reactor waits on a thread that lives ten seconds longer; schedulers of BlockingThreads finish their"
                             + " work without it");

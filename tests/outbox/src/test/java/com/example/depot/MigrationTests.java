@@ -273,7 +273,10 @@ class MigrationTests {
     }
 
     @ParameterizedTest
-    @CsvSource({"inlay_state, inlay.state.metadata.tablePrefix", "inlay_cluster_jobs, inlay.cluster.metadata.tablePrefix"})
+    @CsvSource({
+        "inlay_state, inlay.state.metadata.tablePrefix",
+        "inlay_cluster_jobs, inlay.cluster.metadata.tablePrefix"
+    })
     void aStartBesideAnotherTableWithOneOfTheNamesFailsWithTheCure(String table, String cure, CapturedOutput output) {
         sql.execute("create table " + table + " (own int)");
 

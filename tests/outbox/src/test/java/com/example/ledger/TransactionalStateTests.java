@@ -317,7 +317,8 @@ class TransactionalStateTests {
     @ParameterizedTest(autoCloseArguments = false)
     @MethodSource("onPostgres")
     void a_table_of_the_same_name_in_another_schema_is_refused(RunningLedger ledger) {
-        ledger.admin.execute("create schema tenant; create table tenant.inlay_state (like public.inlay_state including all)");
+        ledger.admin.execute(
+                "create schema tenant; create table tenant.inlay_state (like public.inlay_state including all)");
 
         assertThatThrownBy(() -> ledger.inTransaction(ledger.state
                                 .save("tenant", 1)
@@ -340,7 +341,8 @@ class TransactionalStateTests {
 
         assertThat(ledger.admin.queryForList(
                         "select " + (ledger.isV1 ? "concat(value)" : "encode(value, 'escape')")
-                                + (ledger.isPostgres ? " from inlay_state where key" : " from state where id") + " like 'ledger||Counter||1||%'",
+                                + (ledger.isPostgres ? " from inlay_state where key" : " from state where id")
+                                + " like 'ledger||Counter||1||%'",
                         String.class))
                 .contains("2");
     }

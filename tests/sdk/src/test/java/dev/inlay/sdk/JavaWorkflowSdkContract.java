@@ -7,6 +7,7 @@ import static org.awaitility.Awaitility.await;
 
 import io.dapr.workflows.client.DaprWorkflowClient;
 import io.dapr.workflows.client.NewWorkflowOptions;
+import io.dapr.workflows.client.WorkflowInstanceAlreadyExistsException;
 import io.dapr.workflows.client.WorkflowRuntimeStatus;
 import io.dapr.workflows.client.WorkflowState;
 import java.io.IOException;
@@ -119,7 +120,8 @@ abstract class JavaWorkflowSdkContract {
     void anIdIsFreeOnlyAfterTheEnd() throws Exception {
         client.scheduleNewWorkflow("Approval", "", "reused");
         assertThatThrownBy(() -> client.scheduleNewWorkflow("Chain", 1, "reused"))
-                .hasMessageContaining("an active workflow with ID 'reused' already exists");
+                .isInstanceOf(WorkflowInstanceAlreadyExistsException.class)
+                .hasStackTraceContaining("an active workflow with ID 'reused' already exists");
         client.raiseEvent("reused", "approve", "yes");
         assertThat(output("reused")).isEqualTo("\"yes\"");
 

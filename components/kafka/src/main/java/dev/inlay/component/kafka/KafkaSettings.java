@@ -101,7 +101,10 @@ final class KafkaSettings {
         // Kafka's client refuses an empty entry, such as the one after the last comma of a template.
         common.put(
                 CommonClientConfigs.BOOTSTRAP_SERVERS_CONFIG,
-                Stream.of(brokers().split(",")).map(String::strip).filter(broker -> !broker.isEmpty()).toList());
+                Stream.of(brokers().split(","))
+                        .map(String::strip)
+                        .filter(broker -> !broker.isEmpty())
+                        .toList());
         common.put(CommonClientConfigs.REQUEST_TIMEOUT_MS_CONFIG, requestMillis());
         putMillis(common, CommonClientConfigs.METADATA_MAX_AGE_CONFIG, "clientConnectionTopicMetadataRefreshInterval");
         putMillis(common, CommonClientConfigs.SOCKET_CONNECTION_SETUP_TIMEOUT_MS_CONFIG, "dialTimeout");

@@ -89,8 +89,9 @@ class KafkaSettingsTests {
                 .containsEntry(ProducerConfig.ACKS_CONFIG, "1")
                 .containsEntry(ProducerConfig.ENABLE_IDEMPOTENCE_CONFIG, false)
                 .containsEntry(ProducerConfig.MAX_REQUEST_SIZE_CONFIG, 2_000_000)
-                .hasEntrySatisfying(ProducerConfig.CLIENT_ID_CONFIG, id -> assertThat(id.toString())
-                        .startsWith("shop-"));
+                .hasEntrySatisfying(
+                        ProducerConfig.CLIENT_ID_CONFIG,
+                        id -> assertThat(id.toString()).startsWith("shop-"));
         assertThat(settings.member("group"))
                 .containsEntry(ConsumerConfig.GROUP_ID_CONFIG, "group")
                 .containsEntry(ConsumerConfig.SESSION_TIMEOUT_MS_CONFIG, 20_000)

@@ -60,7 +60,7 @@ class JdbcClusterTests {
                         "--spring.data.jpa.repositories.enabled=false",
                         "--spring.application.name=shop",
                         "--inlay.cluster.store=postgresql",
- "--inlay.start.components=all",
+                        "--inlay.start.components=all",
                         "--inlay.cluster.metadata.tablePrefix=shop.inlay_",
                         "--inlay.components.sqldb.type=bindings.postgresql",
                         "--inlay.components.sqldb.metadata.connectionString=postgres://postgres@127.0.0.1:"
@@ -84,7 +84,8 @@ class JdbcClusterTests {
 
         assertThat(jdbc.queryForList("select tablename from tables_before", String.class))
                 .isEmpty();
-        assertThat(jdbc.queryForList("select key from inlay_state", String.class)).containsExactly("shop||order");
+        assertThat(jdbc.queryForList("select key from inlay_state", String.class))
+                .containsExactly("shop||order");
         assertThat(jdbc.queryForList("select tablename from pg_tables where schemaname = 'shop'", String.class))
                 .contains("inlay_cluster_members", "inlay_locks", "inlay_pubsub_messages");
     }

@@ -54,7 +54,7 @@ class DefaultLockStoreTests {
     @Test
     void aStateStoreWithASimilarNameIsNoTypo(CapturedOutput output) {
         application()
-                .withPropertyValues("inlay.components.bookstore.type=state.in-memory")
+                .withPropertyValues("inlay.components.bookstore.type=state.in-memory", "inlay.start.log=steps")
                 .run(context -> assertThat(output)
                         .contains("The default component lockstore")
                         .doesNotContain("has another name"));

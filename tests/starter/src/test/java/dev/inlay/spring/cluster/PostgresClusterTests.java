@@ -192,13 +192,17 @@ class PostgresClusterTests {
         InlayRuntime b = second.getBean(InlayRuntime.class);
         InlayRuntime worker = start(Worker.class, "worker", "c").getBean(InlayRuntime.class);
 
-        await().atMost(LIMIT).until(() -> Stream.of(a, b, worker)
-                .allMatch(each -> each.client(RawActorClient.class).members().size() == 2
-                        && each.clusterStatus().members().stream()
-                                        .filter(member -> member.isServing()
-                                                && member.app().appId().equals("shop"))
-                                        .count()
-                                == 2));
+        await().atMost(LIMIT)
+                .until(() -> Stream.of(a, b, worker)
+                        .allMatch(each ->
+                                each.client(RawActorClient.class).members().size() == 2
+                                        && each.clusterStatus().members().stream()
+                                                        .filter(member -> member.isServing()
+                                                                && member.app()
+                                                                        .appId()
+                                                                        .equals("shop"))
+                                                        .count()
+                                                == 2));
 
         MeterRegistry meters = first.getBean(MeterRegistry.class);
         await().atMost(LIMIT).untilAsserted(() -> {
@@ -230,11 +234,12 @@ class PostgresClusterTests {
         await().atMost(LIMIT).until(() -> ShopApplication.CALLS.size() >= 3);
 
         ActuatorClient actuator = new ActuatorClient(second);
-        await().atMost(LIMIT).untilAsserted(() -> actuator.get(200, "/inlay")
-                .jsonPath("members.items[*].appId")
-                .isEqualTo(List.of("shop", "shop", "worker"))
-                .jsonPath("members.items[*].self")
-                .isEqualTo(List.of(true, false, false)));
+        await().atMost(LIMIT)
+                .untilAsserted(() -> actuator.get(200, "/inlay")
+                        .jsonPath("members.items[*].appId")
+                        .isEqualTo(List.of("shop", "shop", "worker"))
+                        .jsonPath("members.items[*].self")
+                        .isEqualTo(List.of(true, false, false)));
         actuator.get(200, "/health")
                 .jsonPath("components.inlay.components.inlay-cluster.details.members")
                 .isEqualTo(3);
@@ -282,9 +287,10 @@ class PostgresClusterTests {
             InlayRuntime b =
                     start(ShopApplication.class, "shop", "b", properties).getBean(InlayRuntime.class);
             InlayRuntime worker = start(Worker.class, "worker", "c").getBean(InlayRuntime.class);
-            await().atMost(LIMIT).until(() -> Stream.of(a, b, worker)
-                    .allMatch(
-                            each -> each.client(RawActorClient.class).members().size() == 2));
+            await().atMost(LIMIT)
+                    .until(() -> Stream.of(a, b, worker)
+                            .allMatch(each ->
+                                    each.client(RawActorClient.class).members().size() == 2));
 
             assertThat(visitAll(a)).containsOnly(new Visit("a", 1), new Visit("b", 1));
             assertThat(visitAll(b)).containsOnly(new Visit("a", 2), new Visit("b", 2));
@@ -370,10 +376,12 @@ class PostgresClusterTests {
                 .forEach(payment ->
                         runtime.client(PublishClient.class).blocking().publish("pubsub", "payments", payment));
 
-        await().atMost(LIMIT).untilAsserted(() -> assertThat(
-                        runtime.client(RawTopicClient.class).subscriptions().block(LIMIT))
-                .extracting(SubscriptionStatus::waiting)
-                .containsExactly(1L));
+        await().atMost(LIMIT)
+                .untilAsserted(() -> assertThat(runtime.client(RawTopicClient.class)
+                                .subscriptions()
+                                .block(LIMIT))
+                        .extracting(SubscriptionStatus::waiting)
+                        .containsExactly(1L));
         old.close();
         Set<String> refunds = start(BillingWithRefunds.class, "billing", "c").getBean(BillingWithRefunds.class).refunds;
         await().atMost(LIMIT).untilAsserted(() -> assertThat(refunds).containsExactly("refunded tea"));
@@ -415,8 +423,9 @@ class PostgresClusterTests {
         await().atMost(LIMIT).until(() -> shop.browsing.get() == calls.size());
 
         start(ShopApplication.class, "shop", "b");
-        await().atMost(LIMIT).until(() -> visitAll(actors).stream()
-                .anyMatch(visit -> visit.instance().equals("b")));
+        await().atMost(LIMIT)
+                .until(() -> visitAll(actors).stream()
+                        .anyMatch(visit -> visit.instance().equals("b")));
         shop.closingTime.tryEmitEmpty();
 
         assertThat(calls)
@@ -432,8 +441,10 @@ class PostgresClusterTests {
         ConfigurableApplicationContext other = start(ShopApplication.class, "wholesale", "b");
         InlayRuntime wholesale = other.getBean(InlayRuntime.class);
         InlayRuntime worker = start(Worker.class, "worker", "c").getBean(InlayRuntime.class);
-        await().atMost(LIMIT).until(() -> Stream.of(shop, wholesale, worker)
-                .allMatch(each -> each.client(RawActorClient.class).members().size() == 2));
+        await().atMost(LIMIT)
+                .until(() -> Stream.of(shop, wholesale, worker)
+                        .allMatch(each ->
+                                each.client(RawActorClient.class).members().size() == 2));
         ActorClient ofWorker = worker.client(ActorClient.class);
 
         assertThat(visitAll(shop)).containsOnly(new Visit("a", 1));

@@ -58,7 +58,7 @@ class DurableDeclarationTests {
         void pay() {}
     }
 
-    static class Released extends Base {
+    static class Reporting extends Base {
         @Job("a/b*")
         @Scheduled(cron = "-")
         void both() {}
@@ -125,17 +125,13 @@ class DurableDeclarationTests {
     }
 
     @Test
-    void aReleasedJobKeepsItsNameAndItsMeaningWithWarnings(CapturedOutput log) {
-        runner.withBean(Released.class)
+    void anInheritedJobHasTheNameOfItsBeanAndMistakesAreWarned(CapturedOutput log) {
+        runner.withBean(Reporting.class)
                 .withPropertyValues("inlay.jobs.exclude=typo")
                 .run(context -> assertThat(context.getBean(JobMethods.class).schedules())
-                        .isEqualTo(Map.of("Base.pay", "0 0 9 1-7 * MON")));
+                        .isEqualTo(Map.of("Reporting.pay", "@spring 0 0 9 1-7 * MON")));
 
-        assertThat(log)
-                .contains(
-                        "The job 'Base.pay' has other due times",
-                        "replace @Job with @Durable",
-                        "inlay.jobs.exclude has 'typo'");
+        assertThat(log).contains("replace @Job with @Durable", "inlay.jobs.exclude has 'typo'");
     }
 
     @Test

@@ -105,7 +105,7 @@ class AzureSupportTests {
         assertThat(requests)
                 .last()
                 .asString()
-                .startsWith("https://login.chinacloudapi.cn/my-tenant/")
+                .startsWith("https://login.partner.microsoftonline.cn/my-tenant/")
                 .contains("client_secret=the-secret", "client_id=my-client");
     }
 

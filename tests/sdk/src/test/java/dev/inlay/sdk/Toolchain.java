@@ -134,7 +134,8 @@ final class Toolchain {
 
     /** Returns the path of a Python interpreter with Dapr Agents, most of whose dependencies are never imported. */
     static String agentPython() throws IOException {
-        return environment("agent", "--no-deps", "--no-compile");
+        // Dapr Agents declares Python 3.13 as its newest, but has no native code.
+        return environment("agent", "--no-deps", "--no-compile", "--ignore-requires-python");
     }
 
     /** Installs the requirements of a folder of scripts in a virtual environment of the same name. */

@@ -2,7 +2,7 @@ package dev.inlay.spring.autoconfigure;
 
 import dev.inlay.job.JobBlock;
 import dev.inlay.telemetry.ActorClientObservationContext;
-import dev.inlay.telemetry.ComponentObservationContext;
+import dev.inlay.telemetry.InboundObservationContext;
 import io.micrometer.core.instrument.LongTaskTimer;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.Tag;
@@ -19,8 +19,8 @@ record ActiveTimers(MeterRegistry meters) implements ObservationHandler<Observat
     @Override
     public boolean supportsContext(Observation.Context context) {
         return context instanceof ActorClientObservationContext
-                || (context instanceof ComponentObservationContext component
-                        && JobBlock.TRIGGER.equals(component.observation()));
+                || (context instanceof InboundObservationContext inbound
+                        && JobBlock.TRIGGER.equals(inbound.observation()));
     }
 
     @Override

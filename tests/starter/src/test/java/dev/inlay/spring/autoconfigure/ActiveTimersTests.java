@@ -3,15 +3,18 @@ package dev.inlay.spring.autoconfigure;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.inlay.job.JobBlock;
-import dev.inlay.telemetry.ComponentObservationContext;
+import dev.inlay.message.MessageHeaders;
+import dev.inlay.telemetry.ObservedTelemetry;
 import io.micrometer.core.instrument.LongTaskTimer;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.observation.DefaultMeterObservationHandler;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
-import io.micrometer.observation.Observation;
 import io.micrometer.observation.ObservationRegistry;
+import io.micrometer.tracing.propagation.Propagator;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
+import reactor.core.Disposable;
+import reactor.core.publisher.Mono;
 
 class ActiveTimersTests {
 
@@ -26,17 +29,13 @@ class ActiveTimersTests {
         }
         registry.observationConfig().observationHandler(new ActiveTimers(meters));
 
-        Observation run = Observation.createNotStarted(
-                        "inlay.jobs.trigger",
-                        () -> new ComponentObservationContext(JobBlock.TRIGGER, "", "run"),
-                        registry)
-                .lowCardinalityKeyValue("job", "mail")
-                .start();
+        Disposable run = ObservedTelemetry.of(registry, Propagator.NOOP, meters)
+                .observeInbound(JobBlock.TRIGGER, "scheduler", "run", MessageHeaders.empty(), _ -> Mono.never())
+                .subscribe();
 
-        LongTaskTimer timer =
-                meters.get("inlay.jobs.trigger.active").tag("job", "mail").longTaskTimer();
+        LongTaskTimer timer = meters.get("inlay.jobs.trigger.active").longTaskTimer();
         assertThat(timer.activeTasks()).isOne();
-        run.stop();
+        run.dispose();
         assertThat(timer.activeTasks()).isZero();
     }
 }

@@ -2,11 +2,13 @@ package dev.inlay.api.grpc;
 
 import dev.inlay.peer.ByteArrayMarshaller;
 import dev.inlay.protocol.internal.api.DaprGrpc;
+import dev.inlay.protocol.internal.api.DaprProtos;
 import io.grpc.MethodDescriptor;
 import io.grpc.ServerCallHandler;
 import io.grpc.ServerMethodDefinition;
 import io.grpc.ServerServiceDefinition;
 import io.grpc.ServiceDescriptor;
+import io.grpc.protobuf.ProtoFileDescriptorSupplier;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -41,8 +43,11 @@ final class DaprServiceBuilder {
     }
 
     ServerServiceDefinition service() {
-        ServiceDescriptor.Builder descriptor = ServiceDescriptor.newBuilder(DaprGrpc.SERVICE_NAME)
-                .setSchemaDescriptor(DaprGrpc.getServiceDescriptor().getSchemaDescriptor());
+        // For gRPC's reflection. The generated descriptor of the service would load the messages of methods that Inlay
+        // lacks.
+        ProtoFileDescriptorSupplier schema = () -> DaprProtos.getDescriptor();
+        ServiceDescriptor.Builder descriptor =
+                ServiceDescriptor.newBuilder(DaprGrpc.SERVICE_NAME).setSchemaDescriptor(schema);
         methods.forEach(method -> descriptor.addMethod(method.getMethodDescriptor()));
         ServerServiceDefinition.Builder service = ServerServiceDefinition.builder(descriptor.build());
         methods.forEach(service::addMethod);

@@ -12,11 +12,24 @@
   <description>An application in Kotlin, compiled as Spring Initializr sets it up</description>
 
   <properties>
-    <!-- The one that Spring Boot manages. An imported BOM does not pass it on to plugins. -->
+    <!-- The one that Spring Boot 4 manages. An imported BOM does not pass it on to plugins. -->
     <kotlin.version>2.4.21</kotlin.version>
     <!-- The daemon would outlive the build by hours. -->
     <kotlin.compiler.daemon>false</kotlin.compiler.daemon>
   </properties>
+
+  <!-- Also with Spring Boot 3.5, whose Kotlin 1.9 does not run on Java 25. -->
+  <dependencyManagement>
+    <dependencies>
+      <dependency>
+        <groupId>org.jetbrains.kotlin</groupId>
+        <artifactId>kotlin-bom</artifactId>
+        <version>${kotlin.version}</version>
+        <type>pom</type>
+        <scope>import</scope>
+      </dependency>
+    </dependencies>
+  </dependencyManagement>
 
   <dependencies>
     <dependency>
@@ -90,9 +103,6 @@
       <id>boot3</id>
       <properties>
         <skipTests>false</skipTests>
-        <kotlin.version>1.9.25</kotlin.version>
-        <!-- The newest that this compiler writes. -->
-        <maven.compiler.release>21</maven.compiler.release>
       </properties>
     </profile>
   </profiles>

@@ -11,6 +11,7 @@ import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
+import org.springframework.boot.SpringBootVersion;
 import org.springframework.boot.test.system.CapturedOutput;
 import org.springframework.boot.test.system.OutputCaptureExtension;
 
@@ -37,6 +38,9 @@ class GreetingApplicationTests {
                         "-XX:TieredStopAtLevel=1",
                         // Java 25 would warn about the library of SQLite.
                         "--enable-native-access=ALL-UNNAMED",
+                        // With Spring Boot 3.5, protobuf calls Unsafe.
+                        "--sun-misc-unsafe-memory-access="
+                                + (SpringBootVersion.getVersion().startsWith("3.") ? "allow" : "warn"),
                         "-cp",
                         System.getProperty("java.class.path"),
                         GreetingApplication.class.getName()))

@@ -38,7 +38,7 @@ class GreetingApplicationTests {
                         "-XX:TieredStopAtLevel=1",
                         // Java 25 would warn about the library of SQLite.
                         "--enable-native-access=ALL-UNNAMED",
-                        // With Spring Boot 3.5, protobuf calls Unsafe.
+                        // With Spring Boot 3.5, Netty and protobuf call Unsafe.
                         "--sun-misc-unsafe-memory-access="
                                 + (SpringBootVersion.getVersion().startsWith("3.") ? "allow" : "warn"),
                         "-cp",

@@ -313,9 +313,10 @@ class AzureSupportTests {
 
     @Test
     void a_signature_that_has_expired_is_unhealthy_and_one_for_blobs_alone_is_not() throws IOException {
-        withServer(403, "AuthenticationFailed", fields -> assertThat(
-                        failureOf(signed(fields).ping()))
-                .hasMessageContaining("AuthenticationFailed"));
+        withServer(
+                403,
+                "AuthenticationFailed",
+                fields -> assertThat(failureOf(signed(fields).ping())).hasMessageContaining("AuthenticationFailed"));
         withServer(403, "AuthorizationFailure", fields -> await(signed(fields).ping()));
     }
 

@@ -45,6 +45,7 @@ import dev.inlay.scheduler.JobScheduler;
 import dev.inlay.state.ActorStore;
 import dev.inlay.telemetry.Telemetry;
 import dev.inlay.time.TimeSource;
+import dev.inlay.time.internal.ApplicationCode;
 import dev.inlay.time.internal.DetachedThreads;
 import java.net.InetSocketAddress;
 import java.time.Duration;
@@ -145,8 +146,9 @@ final class DefaultInlayRuntime implements InlayRuntime {
             plan.optionalComponents(!isLazy).forEach(registry::defer);
         }
         NameResolution resolution = new NameResolution(
-                topology.nameResolver(nameResolver), builder.time, count -> ThreadLocalRandom.current()
-                        .nextInt(count));
+                topology.nameResolver(nameResolver),
+                builder.time,
+                count -> ThreadLocalRandom.current().nextInt(count));
         ReplaceablePolicies policies = new ReplaceablePolicies(plan.policies());
         this.renewPolicies = () -> policies.replaceWith(RuntimePlan.policies(builder, plan.manifests()));
         this.scheduler = topology.scheduler();
@@ -246,22 +248,23 @@ final class DefaultInlayRuntime implements InlayRuntime {
 
     @Override
     public Mono<Void> start() {
-        return (topology.expectsPort() ? Mono.fromRunnable(port::reserve) : Mono.empty())
+        // The application chooses the versions of gRPC and Netty. Without the guard, a LinkageError would leave the
+        // start waiting.
+        Mono<Void> steps = (topology.expectsPort() ? Mono.fromRunnable(port::reserve) : Mono.empty())
                 .then(Mono.fromRunnable(DetachedThreads::prestartParallel))
                 .then(Mono.when(
                         Mono.fromRunnable(this::startScheduler),
                         registry.start(),
                         lazyNetwork == null ? transport.prepare() : Mono.empty()))
-                .then(topology.join())
-                .doOnError(failure -> port.release())
-                .doOnSuccess(done -> {
-                    started = true;
-                    if (hotReload != null) {
-                        hotReload.start();
-                    }
-                    readiness.setOutboundReady(true);
-                    readinessChanged();
-                });
+                .then(topology.join());
+        return ApplicationCode.guard(steps).doOnError(failure -> port.release()).doOnSuccess(done -> {
+            started = true;
+            if (hotReload != null) {
+                hotReload.start();
+            }
+            readiness.setOutboundReady(true);
+            readinessChanged();
+        });
     }
 
     /** A start that a component has failed can be repeated. */
@@ -291,10 +294,11 @@ final class DefaultInlayRuntime implements InlayRuntime {
 
     /** A port that opens later is no step of the start. */
     private Mono<Void> openPort() {
-        return port.open(this::server, transport.whenStarted(), hasServed ? Level.INFO : stepLevel, () -> {
-            readinessChanged();
-            blocks.portOpened();
-        });
+        return ApplicationCode.guard(
+                port.open(this::server, transport.whenStarted(), hasServed ? Level.INFO : stepLevel, () -> {
+                    readinessChanged();
+                    blocks.portOpened();
+                }));
     }
 
     private PeerServer server(InetSocketAddress listen) {

@@ -1,6 +1,7 @@
 package dev.inlay;
 
 import dev.inlay.time.TimeSource;
+import dev.inlay.time.internal.ApplicationCode;
 import dev.inlay.time.internal.DetachedThreads;
 import dev.inlay.time.internal.Handoff;
 import java.util.concurrent.ThreadFactory;
@@ -25,7 +26,7 @@ final class LazyStart {
 
     /** @param work is subscribed to on a new thread, so it may block, and threads that it creates inherit nothing from a caller */
     LazyStart(Mono<Void> work, TimeSource time) {
-        this.work = work;
+        this.work = ApplicationCode.guard(work);
         this.time = time;
     }
 
@@ -47,15 +48,10 @@ final class LazyStart {
     }
 
     private void run(Sinks.Empty<Void> outcome) {
-        try {
-            work.subscribe(null, error -> fail(outcome, error), () -> {
-                isStarted = true;
-                outcome.tryEmitEmpty();
-            });
-        } catch (LinkageError | VirtualMachineError fatal) {
-            // Reactor throws these instead of passing them on, so the callers would wait forever.
-            fail(outcome, new IllegalStateException(fatal));
-        }
+        work.subscribe(null, error -> fail(outcome, error), () -> {
+            isStarted = true;
+            outcome.tryEmitEmpty();
+        });
     }
 
     private void fail(Sinks.Empty<Void> outcome, Throwable error) {

@@ -68,34 +68,28 @@ public final class GrpcServer {
         this.address = address;
         CancellationLogFilter.install();
         PeerEventLoops eventLoops = new PeerEventLoops(loops);
-        try {
-            NettyServerBuilder builder = NettyServerBuilder.forAddress(address, credentials)
-                    .bossEventLoopGroup(eventLoops.acceptors())
-                    .workerEventLoopGroup(eventLoops.servers())
-                    .channelFactory(connections.addTo(HandshakeFailureLogger.channelFactory(
-                            address instanceof DomainSocketAddress
-                                    ? eventLoops.serverDomainSocketChannel()
-                                    : eventLoops.serverChannel(),
-                            time)))
-                    .directExecutor()
-                    .keepAliveTime(KEEP_ALIVE.toMillis(), TimeUnit.MILLISECONDS)
-                    .keepAliveTimeout(KEEP_ALIVE_TIMEOUT.toMillis(), TimeUnit.MILLISECONDS)
-                    .permitKeepAliveTime(PERMITTED_KEEP_ALIVE.toMillis(), TimeUnit.MILLISECONDS)
-                    .permitKeepAliveWithoutCalls(true)
-                    .maxConnectionIdle(IDLE.toMillis(), TimeUnit.MILLISECONDS)
-                    .maxInboundMetadataSize(MAX_METADATA)
-                    .maxInboundMessageSize(maxMessageSize);
-            if (calls != GrpcCallListener.NONE) {
-                builder.addStreamTracerFactory(new ServerCallTracerFactory(calls, time));
-            }
-            content.accept(builder);
-            CallMemory.addTo(builder);
-            this.server = builder.build();
-        } catch (LinkageError e) {
-            // The application chooses the versions of gRPC. Reactor does not signal such an error, so the start would
-            // never end.
-            throw new IllegalStateException(name + " cannot be created: " + e, e);
+        NettyServerBuilder builder = NettyServerBuilder.forAddress(address, credentials)
+                .bossEventLoopGroup(eventLoops.acceptors())
+                .workerEventLoopGroup(eventLoops.servers())
+                .channelFactory(connections.addTo(HandshakeFailureLogger.channelFactory(
+                        address instanceof DomainSocketAddress
+                                ? eventLoops.serverDomainSocketChannel()
+                                : eventLoops.serverChannel(),
+                        time)))
+                .directExecutor()
+                .keepAliveTime(KEEP_ALIVE.toMillis(), TimeUnit.MILLISECONDS)
+                .keepAliveTimeout(KEEP_ALIVE_TIMEOUT.toMillis(), TimeUnit.MILLISECONDS)
+                .permitKeepAliveTime(PERMITTED_KEEP_ALIVE.toMillis(), TimeUnit.MILLISECONDS)
+                .permitKeepAliveWithoutCalls(true)
+                .maxConnectionIdle(IDLE.toMillis(), TimeUnit.MILLISECONDS)
+                .maxInboundMetadataSize(MAX_METADATA)
+                .maxInboundMessageSize(maxMessageSize);
+        if (calls != GrpcCallListener.NONE) {
+            builder.addStreamTracerFactory(new ServerCallTracerFactory(calls, time));
         }
+        content.accept(builder);
+        CallMemory.addTo(builder);
+        this.server = builder.build();
     }
 
     /**

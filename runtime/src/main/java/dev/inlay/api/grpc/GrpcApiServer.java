@@ -9,6 +9,7 @@ import dev.inlay.api.CallLogging;
 import dev.inlay.peer.GrpcServer;
 import dev.inlay.telemetry.Telemetry;
 import dev.inlay.time.TimeSource;
+import dev.inlay.time.internal.ApplicationCode;
 import io.grpc.InsecureServerCredentials;
 import io.grpc.ServerInterceptor;
 import io.grpc.netty.NettyServerBuilder;
@@ -103,7 +104,7 @@ public final class GrpcApiServer implements ApiServer {
     }
 
     private Mono<SocketAddress> listen(SocketAddress address) {
-        return Mono.defer(() -> {
+        return ApplicationCode.guard(Mono.defer(() -> {
             GrpcServer listener = new GrpcServer(
                     "the gRPC API",
                     address,
@@ -115,7 +116,7 @@ public final class GrpcApiServer implements ApiServer {
                     this::addServices);
             listeners.add(listener);
             return listener.start().doOnSuccess(addresses::add);
-        });
+        }));
     }
 
     private void addServices(NettyServerBuilder server) {

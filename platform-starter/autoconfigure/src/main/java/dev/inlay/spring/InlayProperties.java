@@ -7,7 +7,6 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 import org.springframework.boot.context.properties.ConfigurationProperties;
 import org.springframework.boot.context.properties.NestedConfigurationProperty;
-import org.springframework.boot.context.properties.bind.ConstructorBinding;
 import org.springframework.boot.context.properties.bind.DefaultValue;
 import org.springframework.boot.convert.DurationUnit;
 import org.springframework.util.unit.DataSize;
@@ -186,16 +185,7 @@ public record InlayProperties(
     public record Invoke(
             @DefaultValue("true") boolean serve,
             @Nullable Duration blockTimeout,
-            @DefaultValue("true") boolean inMemory) {
-
-        @ConstructorBinding
-        public Invoke {}
-
-        /** Settings with connections in memory. */
-        public Invoke(boolean serve, @Nullable Duration blockTimeout) {
-            this(serve, blockTimeout, true);
-        }
-    }
+            @DefaultValue("true") boolean inMemory) {}
 
     /**
      * Settings of actors.
@@ -218,21 +208,7 @@ public record InlayProperties(
             @DefaultValue("60m") Duration idleTimeout,
             @DefaultValue("2s") Duration drainTimeout,
             @DefaultValue Map<String, ActorSettings> types,
-            @Nullable Duration callTimeout) {
-
-        @ConstructorBinding
-        public Actors {}
-
-        /** Settings without a call timeout. */
-        public Actors(
-                @Nullable String placementAddress,
-                @Nullable String schedulerAddress,
-                Duration idleTimeout,
-                Duration drainTimeout,
-                Map<String, ActorSettings> types) {
-            this(placementAddress, schedulerAddress, idleTimeout, drainTimeout, types, null);
-        }
-    }
+            @Nullable Duration callTimeout) {}
 
     /**
      * Settings of an actor type.
@@ -244,16 +220,7 @@ public record InlayProperties(
     public record ActorSettings(
             @Nullable Duration idleTimeout,
             @Nullable Duration drainTimeout,
-            @Nullable Duration callTimeout) {
-
-        @ConstructorBinding
-        public ActorSettings {}
-
-        /** Settings without a call timeout. */
-        public ActorSettings(@Nullable Duration idleTimeout, @Nullable Duration drainTimeout) {
-            this(idleTimeout, drainTimeout, null);
-        }
-    }
+            @Nullable Duration callTimeout) {}
 
     /**
      * Settings of the cluster that several instances form through their database.
@@ -381,35 +348,7 @@ public record InlayProperties(
             @Nullable String token,
             @DefaultValue("") String allowedOrigins,
             @DefaultValue("false") boolean logCalls,
-            @DefaultValue List<String> ingressAddresses) {
-
-        @ConstructorBinding
-        public Api {}
-
-        /** Settings without ingress addresses. */
-        public Api(
-                boolean enabled,
-                List<String> listenAddresses,
-                int httpPort,
-                int grpcPort,
-                int metricsPort,
-                @Nullable Integer publicPort,
-                @Nullable String token,
-                String allowedOrigins,
-                boolean logCalls) {
-            this(
-                    enabled,
-                    listenAddresses,
-                    httpPort,
-                    grpcPort,
-                    metricsPort,
-                    publicPort,
-                    token,
-                    allowedOrigins,
-                    logCalls,
-                    List.of());
-        }
-    }
+            @DefaultValue List<String> ingressAddresses) {}
 
     /**
      * Settings of the connection to the control plane in Kubernetes. The injector sets them as environment variables in

@@ -51,7 +51,7 @@
     <!-- Where ./mvnw deploy puts the libraries. -->
     <altDeploymentRepository>folder::file:${maven.multiModuleProjectDirectory}/target/repository</altDeploymentRepository>
 
-    <!-- All versions that Spring Boot manages follow from it. The modules that Spring Boot 3.5 runs on its own API set the older one. -->
+    <!-- Selects Spring Boot's BOM. The adapters for Spring Boot 3.5 set it to the older version. -->
     <spring-boot.version>${spring-boot4.version}</spring-boot.version>
     <spring-boot3.version>3.5.16</spring-boot3.version>
     <spring-boot4.version>4.2.1</spring-boot4.version>

@@ -1,5 +1,6 @@
 package dev.inlay.spring;
 
+import dev.inlay.internal.call.MethodLimits;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 import org.springframework.boot.context.properties.bind.DefaultValue;
@@ -16,7 +17,7 @@ import org.springframework.util.unit.DataSize;
  * @param context Values of the caller's context that are stored with the work.
  */
 public record BackgroundProperties(
-        @DefaultValue("64") int concurrency,
+        @DefaultValue("" + MethodLimits.RECOMMENDED) int concurrency,
         @Nullable Integer connections,
         @DefaultValue("true") boolean keepAlive,
         @DefaultValue Context context) {

@@ -1,5 +1,7 @@
 package dev.inlay.spring;
 
+import dev.inlay.annotation.InternalApi;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 import org.springframework.boot.context.properties.bind.DefaultValue;
 import org.springframework.core.env.Environment;
@@ -17,6 +19,12 @@ public record StartProperties(
         @Nullable Port port,
         @DefaultValue("when-needed") Components components,
         @DefaultValue("summary") Log log) {
+
+    /** The port's setting with its default. Only a member list tells an instance that another application may call it. */
+    @InternalApi
+    public Port effectivePort(boolean isClusterMember) {
+        return Objects.requireNonNullElse(port, isClusterMember ? Port.WHEN_NEEDED : Port.ALWAYS);
+    }
 
     /** A guess, for savings that must be decided before the properties are bound. */
     static boolean mayKeepPortClosed(Environment environment) {

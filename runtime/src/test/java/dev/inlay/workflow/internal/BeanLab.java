@@ -23,6 +23,7 @@ import dev.inlay.workflow.internal.core.WorkflowTask;
 import dev.inlay.workflow.internal.typed.BeanWorkflows;
 import dev.inlay.workflow.internal.typed.activity.ActivityBean;
 import dev.inlay.workflow.internal.typed.activity.SideStore;
+import dev.inlay.workflow.internal.typed.activity.StopPolicy;
 import dev.inlay.workflow.internal.typed.client.WorkflowOutbox;
 import dev.inlay.workflow.internal.typed.declaration.Proxies;
 import dev.inlay.workflow.internal.typed.declaration.QueueSettings;
@@ -307,7 +308,9 @@ final class BeanLab implements AutoCloseable {
                                 ? List.of(new ActivityBean(Shop.class, shop, method -> null))
                                 : build.beans(calls, Mono.delay(Duration.ofMinutes(1), lab.clock)),
                         queues,
-                        Schedulers.immediate());
+                        Schedulers.immediate(),
+                        new StopPolicy(Duration.ofMinutes(5)),
+                        null);
         // The others would read the history later and on another thread, for which the lab does not wait.
         instance.contracts.publish().block();
         lab.instances.forEach(each -> each.contracts.publish().block());

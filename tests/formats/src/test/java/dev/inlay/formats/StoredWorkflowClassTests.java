@@ -19,6 +19,7 @@ import dev.inlay.workflow.WorkflowFailure;
 import dev.inlay.workflow.internal.LazyWorkflows;
 import dev.inlay.workflow.internal.typed.BeanWorkflows;
 import dev.inlay.workflow.internal.typed.activity.ActivityBean;
+import dev.inlay.workflow.internal.typed.activity.StopPolicy;
 import dev.inlay.workflow.internal.typed.declaration.Proxies;
 import dev.inlay.workflow.internal.typed.declaration.QueueSettings;
 import java.lang.reflect.InvocationHandler;
@@ -102,7 +103,9 @@ class StoredWorkflowClassTests {
                         List.of(Importer.class),
                         List.of(new ActivityBean(Files.class, files, method -> null)),
                         Map.of("imports", QueueSettings.of(1, 1, null)),
-                        Schedulers.boundedElastic()));
+                        Schedulers.boundedElastic(),
+                        new StopPolicy(Duration.ofMinutes(5)),
+                        null));
         runtime.startInbound(AppHealth.alwaysHealthy()).block(LIMIT);
         return workflows.client(null).blocking();
     }

@@ -18,7 +18,6 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -146,11 +145,7 @@ final class RuntimePropertiesMapper {
                 || (properties.invoke().serve() && environment.containsProperty("inlay.invoke.serve"))
                 || environment.containsProperty("DAPR_INTERNAL_GRPC_PORT")
                 || environment.containsProperty("DAPR_HOST_IP");
-        // Only a member list tells an instance that another application may call it.
-        StartProperties.Port port = Objects.requireNonNullElse(
-                properties.start().port(),
-                isClusterMember() ? StartProperties.Port.WHEN_NEEDED : StartProperties.Port.ALWAYS);
-        return port == StartProperties.Port.WHEN_NEEDED && !expectsCalls;
+        return properties.start().effectivePort(isClusterMember()) == StartProperties.Port.WHEN_NEEDED && !expectsCalls;
     }
 
     /** Whether the properties ask for a certain file as the default store. */

@@ -73,14 +73,10 @@ public final class BeanWorkflows {
      *
      * @param queues by their names
      * @param threads for activities that may block
+     * @param stops what becomes of the attempts that are stopped
+     * @param outbox what the signals of workflows must not overtake
      * @throws InvalidWorkflowException if one cannot be used
      */
-    public EmbeddedWorker worker(
-            List<Class<?>> workflows, List<ActivityBean> beans, Map<String, QueueSettings> queues, Scheduler threads) {
-        return worker(workflows, beans, queues, threads, StopPolicy.DEFAULT, null);
-    }
-
-    /** The same with settings for the attempts that are stopped, and the outbox that the signals of workflows must not overtake. */
     public EmbeddedWorker worker(
             List<Class<?>> workflows,
             List<ActivityBean> beans,

@@ -21,9 +21,11 @@ import dev.inlay.workflow.internal.EmbeddedWorker;
 import dev.inlay.workflow.internal.LazyWorkflows;
 import dev.inlay.workflow.internal.typed.BeanWorkflows;
 import dev.inlay.workflow.internal.typed.activity.ActivityBean;
+import dev.inlay.workflow.internal.typed.activity.StopPolicy;
 import dev.inlay.workflow.internal.typed.declaration.Proxies;
 import java.lang.reflect.InvocationHandler;
 import java.lang.reflect.Proxy;
+import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -133,7 +135,9 @@ class DynamoDbWorkflowTests {
                 List.of(OrderWorkflow.class),
                 List.of(new ActivityBean(Shop.class, shop, method -> null)),
                 Map.of(),
-                Schedulers.boundedElastic());
+                Schedulers.boundedElastic(),
+                new StopPolicy(Duration.ofMinutes(5)),
+                null);
         try {
             runtime.start().block(Calls.TIMEOUT);
             block.engine().embed(worker);

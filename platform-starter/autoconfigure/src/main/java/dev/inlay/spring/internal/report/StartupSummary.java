@@ -125,9 +125,8 @@ public final class StartupSummary implements ApplicationListener<AvailabilityCha
     /** Empty unless {@code inlay.start.port} is why other applications cannot call this one. */
     private String closedPort(InlayRuntime runtime) {
         InlayProperties properties = beans.getBean(InlayProperties.class);
-        StartProperties.Port port = properties.start().port();
         boolean opensWhenNeeded =
-                port == null ? runtime.clusterStatus() != null : port == StartProperties.Port.WHEN_NEEDED;
+                properties.start().effectivePort(runtime.clusterStatus() != null) == StartProperties.Port.WHEN_NEEDED;
         if (runtime.internalAddress() != null
                 || !opensWhenNeeded
                 || properties.cluster().role() == InlayProperties.Cluster.Role.CLIENT

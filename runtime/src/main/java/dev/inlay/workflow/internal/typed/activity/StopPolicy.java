@@ -8,8 +8,6 @@ import org.slf4j.LoggerFactory;
 /** What becomes of an attempt that has lost its right to run. Thread-safe. */
 public final class StopPolicy {
 
-    public static final StopPolicy DEFAULT = new StopPolicy(Duration.ofMinutes(5));
-
     private static final Logger LOG = LoggerFactory.getLogger("dapr.runtime.wfengine");
 
     private final Duration timeout;

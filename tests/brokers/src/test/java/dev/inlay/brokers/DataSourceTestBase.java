@@ -169,8 +169,14 @@ abstract class DataSourceTestBase {
                 String.class);
     }
 
+    /** From the schema's only table of state, which has no prefix if a release has created it. */
     List<String> keys(String schema) {
-        return sql.queryForList("select key from \"" + schema + "\".state where key like 'shop||%'", String.class);
+        String table = sql.queryForObject(
+                "select tablename from pg_tables where schemaname = ? and tablename in ('state', 'inlay_state')",
+                String.class,
+                schema);
+        return sql.queryForList(
+                "select key from \"" + schema + "\"." + table + " where key like 'shop||%'", String.class);
     }
 
     static DataSource router(DataSource standard, DataSource tenant) {

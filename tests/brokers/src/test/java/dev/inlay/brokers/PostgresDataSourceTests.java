@@ -97,7 +97,10 @@ class PostgresDataSourceTests extends DataSourceTestBase {
     @Test
     void theMemberListIsFollowedWhileAllSharedConnectionsWait() throws SQLException {
         var application = start(
-                List.of(pool(url, null)), "inlay.cluster.metadata.maxConns=2", "inlay.cluster.metadata.timeout=10m");
+                List.of(pool(url, null)),
+                "inlay.start.components=all",
+                "inlay.cluster.metadata.maxConns=2",
+                "inlay.cluster.metadata.timeout=10m");
         try (Connection holder = server.database(database).getConnection();
                 Statement statement = holder.createStatement()) {
             statement.execute("begin; lock table inlay_pubsub_messages, inlay_locks");

@@ -18,6 +18,7 @@ import org.springframework.boot.context.properties.bind.DefaultValue;
 import org.springframework.boot.ssl.SslBundle;
 import org.springframework.boot.ssl.SslBundles;
 import org.springframework.core.env.Environment;
+import org.springframework.util.StringUtils;
 
 /**
  * What Redis components use of Spring Boot's properties {@code spring.data.redis}. Spring Boot's own class has another name
@@ -46,7 +47,13 @@ public record RedisConnectionProperties(
     private static final String TLS_SCHEME = "rediss://";
 
     /** @param bundle implies {@code enabled} unless that is set */
-    public record Ssl(@Nullable Boolean enabled, @Nullable String bundle) {}
+    public record Ssl(@Nullable Boolean enabled, @Nullable String bundle) {
+
+        /** As in Spring Boot, the empty value of a placeholder names no bundle. */
+        public Ssl {
+            bundle = StringUtils.hasText(bundle) ? bundle : null;
+        }
+    }
 
     public record Sentinel(
             String master,

@@ -208,6 +208,13 @@ class DefaultStoreTests {
     }
 
     @Test
+    void anEmptySslBundleMeansNoTls() {
+        verifySettings(
+                new String[] {"spring.data.redis.host=redis.example.org", "spring.data.redis.ssl.bundle="},
+                settings -> assertThat(settings.tls()).isNull());
+    }
+
+    @Test
     void aUrlWithTheSchemeRedissEnablesTls() {
         verifySettings(new String[] {"spring.data.redis.url=rediss://redis.example.org:6380"}, settings -> {
             assertThat(settings.address()).isEqualTo("redis.example.org:6380");

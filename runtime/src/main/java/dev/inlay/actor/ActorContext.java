@@ -94,7 +94,8 @@ public interface ActorContext {
     /**
      * Returns a client whose events are committed atomically with the actor's state. The events are saved in the same
      * transaction as the state, and are then published at least once and in order. If the method throws an exception,
-     * they are not published. In contrast, the {@code PublishClient} bean does not wait for the actor's commit.
+     * they are not published. The {@code PublishClient} bean does the same in a method of an actor, but only on the thread
+     * of that method or in the publisher that it returns.
      *
      * <p>A {@code publish} call must complete before the method of the actor does. It fails if the events and jobs of
      * the call exceed 1 MiB.

@@ -9,6 +9,7 @@ import dev.inlay.job.internal.TaskSink;
 import dev.inlay.job.internal.TaskTable;
 import dev.inlay.job.internal.move.ApplicationScheduler;
 import dev.inlay.pubsub.PublishRequest;
+import dev.inlay.pubsub.internal.TurnMessages;
 import dev.inlay.scheduler.Job;
 import dev.inlay.scheduler.JobSchedulerException;
 import dev.inlay.time.TimeSource;
@@ -26,7 +27,20 @@ record DefaultJobChanges(DefaultJobClient immediate, TimeSource time) implements
 
     @Override
     public JobClient client(JobOutbox outbox) {
-        TaskSink inOutbox = new TaskSink() {
+        TaskSink inOutbox = sinkOf(outbox);
+        return new TransactionalJobClient(immediate, outbox, () -> Mono.just(inOutbox), Mono.empty(), time);
+    }
+
+    @Override
+    public JobClient client(JobOutbox outbox, TaskSink.Source transactions) {
+        Mono<TaskSink> ofTurn = Mono.deferContextual(subscriber -> Mono.justOrEmpty(TurnMessages.of(subscriber)))
+                .map(turn -> sinkOf((topic, change) ->
+                        Mono.fromRunnable(() -> turn.accept(change.get())).thenReturn(true)));
+        return new TransactionalJobClient(immediate, outbox, transactions, ofTurn, time);
+    }
+
+    private TaskSink sinkOf(JobOutbox outbox) {
+        return new TaskSink() {
             @Override
             public Mono<Void> add(List<Job> tasks, Supplier<List<PublishRequest>> events) {
                 return Flux.fromIterable(events.get())
@@ -40,14 +54,6 @@ record DefaultJobChanges(DefaultJobClient immediate, TimeSource time) implements
                 return outbox.keepTransaction(read.flux()).singleOrEmpty();
             }
         };
-        return new TransactionalJobClient(immediate, outbox, () -> Mono.just(inOutbox), time);
-    }
-
-    @Override
-    public JobClient withTasks(JobClient client, TaskSink.Source transactions) {
-        JobOutbox outbox =
-                client instanceof TransactionalJobClient named ? named.outbox() : (topic, change) -> Mono.just(false);
-        return new TransactionalJobClient(immediate, outbox, transactions, time);
     }
 
     @Override
@@ -67,11 +73,6 @@ record DefaultJobChanges(DefaultJobClient immediate, TimeSource time) implements
                                 scheduler.noteUse();
                             }
                         });
-    }
-
-    @Override
-    public boolean expectsTasks() {
-        return immediate.handlers().hasMethodForTasks();
     }
 
     @Override

@@ -21,7 +21,7 @@ import reactor.core.publisher.Mono;
  * {@code POST /job/<name>}. Each due time causes at least one call, on one instance. If several due times pass while no
  * instance is running, there is a single call for all of them.
  *
- * <p>In a database transaction, a change is part of that transaction, unless {@code inlay.outbox.jobs} is {@code false}.
+ * <p>In a database transaction, a change is part of that transaction. In a method of an actor, it is committed with the state.
  *
  * <p>A method sends its request when its result is subscribed to, and signals the exceptions that it documents as the
  * error of that result. The client is thread-safe.

@@ -36,9 +36,15 @@ import reactor.util.context.ContextView;
 /**
  * See {@link dev.inlay.job.internal.JobChanges#client}. It checks a change as a scheduler will, because the caller cannot be told
  * after the commit.
+ *
+ * @param ofTurn takes the tasks of a caller that is in an actor and in no transaction; otherwise empty
  */
 record TransactionalJobClient(
-        DefaultJobClient immediate, JobOutbox outbox, TaskSink.Source transactions, TimeSource time)
+        DefaultJobClient immediate,
+        JobOutbox outbox,
+        TaskSink.Source transactions,
+        Mono<TaskSink> ofTurn,
+        TimeSource time)
         implements JobClient {
 
     /** Every outbox and scheduler takes this much. */
@@ -117,8 +123,9 @@ record TransactionalJobClient(
         Mono<TaskReceipt.Outcome> outcome = hasKey
                 ? awaitIn(sink, task, immediate.writer().predict(task))
                 : Mono.just(TaskReceipt.Outcome.ENQUEUED);
-        return checkSupport(sink, List.of(task)).then(outcome).flatMap(expected -> insert(sink, List.of(task))
-                .thenReturn(new TaskReceipt(name, expected, hasKey)));
+        return checkSupport(sink, List.of(task))
+                .then(outcome)
+                .flatMap(expected -> insert(sink, List.of(task)).thenReturn(new TaskReceipt(name, expected, hasKey)));
     }
 
     private static <T> Mono<T> awaitIn(TaskSink sink, Job task, Mono<T> read) {
@@ -145,16 +152,19 @@ record TransactionalJobClient(
 
     /** Not through the outbox, where the deletion would be overtaken by later tasks, and then remove them. */
     private Mono<Void> deleteTasks(Mono<Void> deletion) {
-        return inTransaction(
-                sink -> Mono.error(
-                        new IllegalStateException(
-                                "the deletion of background tasks cannot be part of a transaction (cure: call cancel or immediately().delete, which a rollback does not take back; or use a named job)")),
-                () -> deletion);
+        return transactions
+                .current()
+                .flatMap(
+                        sink -> Mono.error(
+                                new IllegalStateException(
+                                        "the deletion of background tasks cannot be part of a transaction (cure: call cancel or immediately().delete, which a rollback does not take back; or use a named job)")))
+                .then(deletion);
     }
 
     private <T> Mono<T> inTransaction(Function<TaskSink, Mono<T>> work, Supplier<Mono<T>> otherwise) {
         return transactions
                 .current()
+                .switchIfEmpty(ofTurn)
                 .map(work)
                 .defaultIfEmpty(Mono.defer(otherwise))
                 .flatMap(chosen -> chosen);
@@ -178,9 +188,12 @@ record TransactionalJobClient(
         List<JobChange> changes = tasks.stream()
                 .map(task -> checked(Operation.ofTask(task), task))
                 .toList();
-        Mono<Void> added = sink.add(tasks, () -> IntStream.range(0, tasks.size())
-                .mapToObj(i -> changes.get(i).toTaskEvent(tasks.get(i).data().type()))
-                .toList());
+        Mono<Void> added = sink.add(
+                tasks,
+                () -> IntStream.range(0, tasks.size())
+                        .mapToObj(i ->
+                                changes.get(i).toTaskEvent(tasks.get(i).data().type()))
+                        .toList());
         TaskListener listener = immediate.handlers().tasks().listener();
         return listener == null ? added : added.doOnSuccess(done -> listener.joined(tasks));
     }

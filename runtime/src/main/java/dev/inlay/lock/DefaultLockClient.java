@@ -3,18 +3,21 @@ package dev.inlay.lock;
 import dev.inlay.error.InlayException;
 import dev.inlay.error.LockError;
 import dev.inlay.internal.failure.CallerErrors;
-import dev.inlay.lock.internal.CheckedLocks;
+import dev.inlay.lock.internal.JoinableLocks;
+import dev.inlay.lock.internal.TransactionLocks;
 import dev.inlay.time.TimeSource;
 import java.time.Duration;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Function;
 import reactor.core.publisher.Mono;
 
 /** Waits for locks by polling, which is all that the holders behind Dapr's API allow: they announce no release. */
-record DefaultLockClient(Leases leases, TimeSource time, String storeName, Duration leaseTime, Mono<Void> check)
-        implements LockClient, CheckedLocks {
+record DefaultLockClient(
+        Leases leases, TimeSource time, String storeName, Duration leaseTime, Mono<TransactionLocks> ofCaller)
+        implements LockClient, JoinableLocks {
 
     static final Duration DEFAULT_LEASE = Duration.ofSeconds(30);
 
@@ -38,20 +41,31 @@ record DefaultLockClient(Leases leases, TimeSource time, String storeName, Durat
 
     @Override
     public Mono<HeldLock> tryLock(String resource) {
-        return check.then(leases.tryLock(storeName, resource, leaseTime))
+        return ofCaller.singleOptional().flatMap(transaction -> attempt(resource, transaction));
+    }
+
+    private Mono<HeldLock> attempt(String resource, Optional<TransactionLocks> transaction) {
+        return Mono.defer(() -> Mono.justOrEmpty(transaction.map(locks -> locks.takeBack(storeName, resource))))
+                .switchIfEmpty(leases.tryLock(storeName, resource, leaseTime))
+                .<HeldLock>map(lock -> {
+                    transaction.ifPresent(locks -> locks.add(lock));
+                    return new JoinedLock(
+                            lock, storeName, Mono.justOrEmpty(transaction).concatWith(ofCaller));
+                })
                 .onErrorMap(error -> CallerErrors.explain(
                         error, "acquire the lock '" + resource + "' in the lock store '" + storeName + "'"));
     }
 
     @Override
     public Mono<HeldLock> lock(String resource, Duration maxWait) {
-        return Mono.defer(() -> {
+        // Asked once, because later attempts are on other threads.
+        return ofCaller.singleOptional().flatMap(transaction -> {
             if (maxWait.isNegative()) {
                 throw new IllegalArgumentException("maxWait is " + maxWait + " (expected: zero or more)");
             }
             long start = time.nanoTime();
             AtomicLong ceiling = new AtomicLong(FIRST_PAUSE_MILLIS);
-            return tryLock(resource)
+            return attempt(resource, transaction)
                     .repeatWhenEmpty(misses -> misses.concatMap(miss -> {
                         Duration left = maxWait.minus(time.since(start));
                         if (left.isNegative() || left.isZero()) {
@@ -69,7 +83,7 @@ record DefaultLockClient(Leases leases, TimeSource time, String storeName, Durat
 
     @Override
     public LockClient store(String name) {
-        return new DefaultLockClient(leases, time, Objects.requireNonNull(name, "name"), leaseTime, check);
+        return new DefaultLockClient(leases, time, Objects.requireNonNull(name, "name"), leaseTime, ofCaller);
     }
 
     @Override
@@ -77,11 +91,11 @@ record DefaultLockClient(Leases leases, TimeSource time, String storeName, Durat
         if (lease.compareTo(MIN_LEASE) < 0 || lease.compareTo(MAX_LEASE) > 0) {
             throw new IllegalArgumentException("the lease is " + lease + " (expected: from a second to a day)");
         }
-        return new DefaultLockClient(leases, time, storeName, lease, check);
+        return new DefaultLockClient(leases, time, storeName, lease, ofCaller);
     }
 
     @Override
-    public LockClient checkedBy(Mono<Void> other) {
+    public LockClient joining(Mono<TransactionLocks> other) {
         return new DefaultLockClient(leases, time, storeName, leaseTime, other);
     }
 

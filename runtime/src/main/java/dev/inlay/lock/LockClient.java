@@ -12,8 +12,8 @@ import reactor.core.publisher.Mono;
  * one entity, use an {@link dev.inlay.actor.Actor @Actor}.
  *
  * <p>A lock is a lease: the client renews it in the background until it is released, and it expires if the process
- * dies. Locks are neither reentrant nor fair, and they do not belong to a thread. Acquire a lock outside
- * {@code @Transactional}, so that the transaction commits before the lock is released.
+ * dies. Locks are neither reentrant nor fair, and they do not belong to a thread. A lock that is acquired or
+ * released inside a {@code @Transactional} method is held until that transaction ends, and its loss prevents the commit.
  *
  * <p>A holder can lose its lock, for example during a long garbage collection pause. If two holders at once could
  * corrupt data, let the protected resource check the {@linkplain HeldLock#fencingToken() fencing token}.

@@ -14,7 +14,11 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 import reactor.core.publisher.Mono;
 
-/** {@link PublishClient} that turns values into bytes for a {@link Publisher}. */
+/**
+ * {@link PublishClient} that turns values into bytes.
+ *
+ * @param publisher gets the events that may wait for a commit
+ */
 record DefaultPublishClient(Function<PublishRequest, Mono<Void>> publisher, JsonCodec json, Publisher origin)
         implements PublishClient {
 
@@ -31,8 +35,9 @@ record DefaultPublishClient(Function<PublishRequest, Mono<Void>> publisher, Json
                         contentType = contentType.isEmpty() ? EventData.defaultType(event) : contentType;
                         data = EventData.encode(event, Object.class, ContentType.of(contentType), json);
                     }
-                    return publisher.apply(new PublishRequest(
-                            pubsub, topic, data, contentType, options.metadata(), MessageHeaders.empty(), attributes));
+                    PublishRequest request = new PublishRequest(
+                            pubsub, topic, data, contentType, options.metadata(), MessageHeaders.empty(), attributes);
+                    return options.isImmediate() ? origin.publish(request) : publisher.apply(request);
                 })
                 .onErrorMap(error ->
                         CallerErrors.explain(error, "publish to the topic '" + topic + "' of '" + pubsub + "'"));

@@ -22,6 +22,6 @@ public interface EventPreparation {
         return Mono.defer(publication);
     }
 
-    /** A client for values, whose events go to this function. */
+    /** A client for values, whose events go to this function, unless they are to be published {@linkplain PublishOptions#immediately at once}. */
     PublishClient withPublisher(Function<PublishRequest, Mono<Void>> publisher);
 }

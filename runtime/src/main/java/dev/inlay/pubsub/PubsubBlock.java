@@ -10,6 +10,7 @@ import dev.inlay.component.MetadataField;
 import dev.inlay.component.ResourceKind;
 import dev.inlay.internal.call.EventContext;
 import dev.inlay.message.MessageHeaders;
+import dev.inlay.pubsub.internal.TurnMessages;
 import dev.inlay.telemetry.ComponentObservation;
 import dev.inlay.telemetry.ComponentObservation.Metric;
 import java.util.List;
@@ -110,11 +111,12 @@ public final class PubsubBlock implements BuildingBlock<List<Subscription>> {
     public BlockInstance<List<Subscription>> create(BlockContext context, List<Subscription> declared) {
         Publisher publisher = new Publisher(context);
         Subscriptions subscriptions = new Subscriptions(context, publisher, declared);
+        PublisherClient raw = new PublisherClient(context, publisher, subscriptions);
         return new Instance(
                 subscriptions,
-                new PublisherClient(context, publisher, subscriptions),
+                raw,
                 new DeadLetterTopics(context, subscriptions::all, subscriptions::isOfListeners),
-                new DefaultPublishClient(publisher::publish, context.json(), publisher),
+                raw.withPublisher(event -> TurnMessages.publish(event, raw, raw::publish)),
                 publisher);
     }
 
@@ -174,8 +176,9 @@ public final class PubsubBlock implements BuildingBlock<List<Subscription>> {
 
         @Override
         public Disposable subscribe(Subscription subscription, TopicReceiver receiver) {
-            return all.subscribe(subscription, (event, trace) -> receiver.deliver(event.toMessage(trace))
-                    .map(AppReceiver::status));
+            return all.subscribe(
+                    subscription,
+                    (event, trace) -> receiver.deliver(event.toMessage(trace)).map(AppReceiver::status));
         }
 
         @Override

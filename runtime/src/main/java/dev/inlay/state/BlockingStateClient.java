@@ -26,6 +26,16 @@ public interface BlockingStateClient {
     BlockingStateClient store(String name);
 
     /**
+     * Returns a client that ignores the caller's transaction. Each of its writes commits by itself, and a rollback does not take it
+     * back. Such a write waits for a key that the caller's transaction has written, and then fails.
+     *
+     * @return a client for the same store
+     */
+    default BlockingStateClient immediately() {
+        return this;
+    }
+
+    /**
      * Reads the value of a key.
      *
      * @param <T> the type of the value

@@ -25,6 +25,11 @@ final class DefaultBlockingStateClient implements BlockingStateClient {
     }
 
     @Override
+    public BlockingStateClient immediately() {
+        return client.immediately().blocking();
+    }
+
+    @Override
     public <T> Optional<T> get(String key, Class<T> type) {
         return Optional.ofNullable(await(client.get(key, type)));
     }

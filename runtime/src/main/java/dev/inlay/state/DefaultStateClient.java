@@ -40,6 +40,11 @@ final class DefaultStateClient implements StateClient {
     }
 
     @Override
+    public StateClient immediately() {
+        return new DefaultStateClient(raw.immediately(), codec);
+    }
+
+    @Override
     public String storeName() {
         return raw.storeName();
     }

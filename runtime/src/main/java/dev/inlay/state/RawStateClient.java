@@ -21,6 +21,11 @@ public interface RawStateClient {
     /** The client of another store, by its component name. If there is no such store, requests fail. */
     RawStateClient store(String name);
 
+    /** See {@link StateClient#immediately}. */
+    default RawStateClient immediately() {
+        return this;
+    }
+
     /** The component name of this store. */
     String storeName();
 

@@ -18,7 +18,8 @@ import reactor.core.publisher.Mono;
  *
  * <p>A {@code byte[]} is stored unchanged, and any other value is stored as JSON. The store prefixes each key, by
  * default with the app id (the name of the application). Applications that share a store therefore do not see each
- * other's values. By default, a write is not part of the transaction of a {@code @Transactional} method.
+ * other's values. In a {@code @Transactional} method, a store in the same database takes part in the transaction; see
+ * {@link #immediately()}.
  *
  * <p>A method sends its request when its result is subscribed to, and signals the exceptions that it documents as the
  * error of that result. Any request can also fail with a {@link StateStoreException} that has one of these codes:
@@ -43,6 +44,16 @@ public interface StateClient {
      * @return a client for that store
      */
     StateClient store(String name);
+
+    /**
+     * Returns a client that ignores the caller's transaction. Each of its writes commits by itself, and a rollback does not take it
+     * back. Such a write waits for a key that the caller's transaction has written, and then fails.
+     *
+     * @return a client for the same store
+     */
+    default StateClient immediately() {
+        return this;
+    }
 
     /** {@return the name of the component that this client uses} */
     String storeName();

@@ -8,10 +8,10 @@ import dev.inlay.error.ComponentError;
 import dev.inlay.error.ErrorCode;
 import dev.inlay.error.ErrorDetail;
 import dev.inlay.error.StateError;
+import dev.inlay.internal.failure.CallerErrors;
 import dev.inlay.internal.memory.BulkLimits;
 import dev.inlay.resiliency.ResiliencyPolicies;
 import dev.inlay.resiliency.ResiliencyPolicies.ComponentKind;
-import dev.inlay.state.internal.JoinableStore;
 import dev.inlay.state.internal.SqlTransaction;
 import dev.inlay.telemetry.Telemetry;
 import java.util.LinkedHashMap;
@@ -51,6 +51,10 @@ final class StoreClient implements RawStateClient {
 
     /** The operation, its subject, and the error code and message if it fails. */
     private record Request(String operation, String subject, ErrorCode code, FailureText text) {
+
+        boolean isWrite() {
+            return code == StateError.SAVE || code == StateError.DELETE || code == StateError.TRANSACTION;
+        }
 
         StateStoreException failed(Throwable error) {
             return failed(subject, error);
@@ -103,18 +107,18 @@ final class StoreClient implements RawStateClient {
     }
 
     private final ComponentClient<StateStore> stores;
-    private final Function<String, RawStateClient> siblings;
+    private final Function<String, StoreClient> siblings;
     private final @Nullable Outbox outbox;
     private final String name;
     private final ComponentSettings<StoreSettings> settings;
 
-    /** Those of the caller, if this client is for one call in them. */
-    private final List<SqlTransaction> transactions;
+    /** Null unless this client is for one call in them. */
+    private final @Nullable OpenTransactions transactions;
 
     /** @param outbox publishes the events of transactions; null if there is nothing to do it */
     StoreClient(
             ComponentClient<StateStore> stores,
-            Function<String, RawStateClient> siblings,
+            Function<String, StoreClient> siblings,
             @Nullable Outbox outbox,
             String name) {
         this.stores = stores;
@@ -122,10 +126,10 @@ final class StoreClient implements RawStateClient {
         this.outbox = outbox;
         this.name = name;
         this.settings = new ComponentSettings<>(StoreSettings::of);
-        this.transactions = List.of();
+        this.transactions = null;
     }
 
-    private StoreClient(StoreClient plain, List<SqlTransaction> transactions) {
+    private StoreClient(StoreClient plain, OpenTransactions transactions) {
         this.stores = plain.stores;
         this.siblings = plain.siblings;
         this.outbox = plain.outbox;
@@ -136,7 +140,7 @@ final class StoreClient implements RawStateClient {
 
     /** This client for one call in the first of the transactions that is in the store's database. */
     RawStateClient in(List<SqlTransaction> open) {
-        return new StoreClient(this, open);
+        return new StoreClient(this, new OpenTransactions(open));
     }
 
     static ComponentClient<StateStore> stores(
@@ -145,7 +149,7 @@ final class StoreClient implements RawStateClient {
     }
 
     @Override
-    public RawStateClient store(String sibling) {
+    public StoreClient store(String sibling) {
         return siblings.apply(sibling);
     }
 
@@ -239,12 +243,6 @@ final class StoreClient implements RawStateClient {
             List<StoreOperation> full =
                     StoreRequests.withPrefix(StoreRequests.withDefaults(operations, metadata), prefix);
             OutboxSettings publishes = settings.of(stores.find(name).context()).outbox();
-            if (publishes != null && !transactions.isEmpty()) {
-                throw new IllegalArgumentException(
-                        "a store with outboxPublishTopic sends its events before the commit, so its"
-                                + " transactions cannot be part of a database transaction (cure: remove outboxPublishTopic, and"
-                                + " publish with PublishClient in the database transaction)");
-            }
             return outbox == null || publishes == null
                     ? transaction(store, full)
                     : withEvents(store, full, outbox, publishes);
@@ -311,7 +309,8 @@ final class StoreClient implements RawStateClient {
     @Override
     public Flux<String> scanKeys(String beginning) {
         Request request = new Request("keys", beginning, StateError.GET, this::readFailed);
-        return call(request, (ready, store) -> {
+        return call(request, (ready, joined) -> {
+                    StateStore store = joined == null ? ready.component() : joined;
                     KeyPrefix prefix = settings.of(ready.context()).prefix();
                     String start = prefix.addToBeginning(beginning);
                     return Mono.just(store.keysLike(StateStore.beginningWith(start))
@@ -351,40 +350,34 @@ final class StoreClient implements RawStateClient {
         return reason.contains(subject) || ComponentError.isQuoted(reason) ? reason : reason + " (" + subject + ")";
     }
 
-    /** @param body gets the component, and the store to use: the component itself, or its form in the caller's transaction */
+    /** @param body gets the component, and its form in the caller's transaction, which is null outside of one */
     private <T> Mono<T> call(
-            Request request, BiFunction<ComponentClient<StateStore>.ReadyComponent, StateStore, Mono<T>> body) {
-        if (transactions.isEmpty()) {
-            return stores.call(
-                    name, request.operation(), request::failed, ready -> body.apply(ready, ready.component()));
+            Request request,
+            BiFunction<ComponentClient<StateStore>.ReadyComponent, @Nullable StateStore, Mono<T>> body) {
+        Mono<T> outside = stores.call(name, request.operation(), request::failed, ready -> body.apply(ready, null));
+        if (transactions == null) {
+            return outside;
         }
-        return Mono.defer(() ->
-                        transactions.get(0).await(stores.find(name).whenReady()).onErrorMap(request::failed))
-                .then(stores.call(
-                        name, request.operation(), request::failed, ready -> join(ready.component(), ready.context())
-                                .onErrorMap(request::failed)
-                                .flatMap(joined -> body.apply(ready, joined))));
-    }
-
-    private Mono<StateStore> join(StateStore store, ComponentContext component) {
-        if (!(store instanceof JoinableStore joinable)) {
-            return Mono.error(new IllegalStateException("a store of type " + component.type()
-                    + " cannot take part in the caller's database transaction (cure: use state.postgresql or state.mysql, or set"
-                    + " inlay.state.transactional=false)"));
-        }
-        return Flux.fromIterable(transactions)
-                .concatMap(joinable::join, 0)
-                .next()
-                .switchIfEmpty(
-                        Mono.error(() -> new IllegalStateException("the caller's database transaction does not reach"
-                                + " the table of this store: it has another server, database or search path (cure: give the store the"
-                                + " application's database, or make the call outside of this transaction)")));
+        return Mono.defer(() -> transactions.join(stores.find(name), request.isWrite()))
+                .onErrorMap(request::failed)
+                .map(joined ->
+                        stores.call(name, request.operation(), request::failed, ready -> body.apply(ready, joined)))
+                .defaultIfEmpty(outside)
+                .flatMap(chosen -> chosen);
     }
 
     private <T> Mono<T> execute(Request request, Preparation<T> preparation) {
-        return call(request, (ready, store) -> {
+        return call(request, (ready, joined) -> {
+            StateStore store = joined == null ? ready.component() : joined;
             StoreSettings current = settings.of(ready.context());
             ValueCipher cipher = current.cipher();
+            if (request.code() == StateError.TRANSACTION && current.outbox() != null && joined != null) {
+                return Mono.error(request.failed(CallerErrors.cannotJoinTransaction(
+                        "a transaction of state",
+                        "a store with outboxPublishTopic sends its events before the commit",
+                        "remove outboxPublishTopic, and publish with PublishClient",
+                        "StateClient.immediately()")));
+            }
             Call<T> call;
             try {
                 call = preparation.prepare(
@@ -398,7 +391,7 @@ final class StoreClient implements RawStateClient {
             }
             // A failure has aborted the caller's transaction, and a timeout would leave the statement on its
             // connection.
-            Mono<T> result = transactions.isEmpty()
+            Mono<T> result = joined == null
                     ? ready.attempt(call.attempt())
                     : call.attempt().get();
             return result.onErrorMap(original -> {

@@ -7,34 +7,28 @@ import java.util.Set;
 import reactor.core.publisher.Flux;
 import reactor.core.publisher.Mono;
 
-/** Makes the calls to one store in the database transaction of their caller, if there is one. Other stores take no part. */
+/** Makes the calls to a store in the database transaction of their caller, if there is one. */
 final class TransactionalStoreClient implements RawStateClient {
 
-    private final StoreClient joining;
+    private final StoreClient plain;
     private final Mono<List<SqlTransaction>> ofCaller;
-    private final RawStateClient plain;
     private final Mono<RawStateClient> forCaller;
 
-    TransactionalStoreClient(StoreClient joining, Mono<List<SqlTransaction>> ofCaller) {
-        this.joining = joining;
+    /** @param ofCaller see {@link dev.inlay.state.internal.TransactionalClients.Factory#create} */
+    TransactionalStoreClient(StoreClient plain, Mono<List<SqlTransaction>> ofCaller) {
+        this.plain = plain;
         this.ofCaller = ofCaller;
-        this.plain = joining;
-        this.forCaller = ofCaller.map(open -> open.isEmpty() ? joining : joining.in(open));
-    }
-
-    /** The client of another store, from which {@link #store} leads back to the one that takes part. */
-    private TransactionalStoreClient(StoreClient joining, Mono<List<SqlTransaction>> ofCaller, RawStateClient other) {
-        this.joining = joining;
-        this.ofCaller = ofCaller;
-        this.plain = other;
-        this.forCaller = Mono.just(other);
+        this.forCaller = ofCaller.map(plain::in).defaultIfEmpty(plain);
     }
 
     @Override
     public RawStateClient store(String name) {
-        return name.equals(joining.storeName())
-                ? new TransactionalStoreClient(joining, ofCaller)
-                : new TransactionalStoreClient(joining, ofCaller, joining.store(name));
+        return new TransactionalStoreClient(plain.store(name), ofCaller);
+    }
+
+    @Override
+    public RawStateClient immediately() {
+        return plain;
     }
 
     @Override

@@ -336,4 +336,14 @@ public interface BlockingWorkflowClient {
     default BlockingWorkflowClient withConnection(Connection connection) {
         throw CallerErrors.cannotJoinConnection();
     }
+
+    /**
+     * Returns a client whose starts, signals and cancellations take effect immediately, even if the caller's transaction is rolled
+     * back.
+     *
+     * @return a client that ignores transactions
+     */
+    default BlockingWorkflowClient immediately() {
+        return this;
+    }
 }

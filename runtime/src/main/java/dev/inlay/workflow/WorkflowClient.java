@@ -365,6 +365,16 @@ public interface WorkflowClient {
         throw CallerErrors.cannotJoinConnection();
     }
 
+    /**
+     * Returns a client whose starts, signals and cancellations take effect immediately, even if the caller's transaction is rolled
+     * back.
+     *
+     * @return a client that ignores transactions
+     */
+    default WorkflowClient immediately() {
+        return this;
+    }
+
     /** {@return a client whose methods block until they have their result} */
     BlockingWorkflowClient blocking();
 }

@@ -123,8 +123,6 @@ public record InlayProperties(
      * @param path File of the embedded store. Defaults to a file for each app id in ~/.inlay/state.
      * @param metadata Settings that all stores have, such as outboxPublishTopic, for the default store. They do not apply if
      *     a component with its name is configured.
-     * @param transactional Whether calls of the StateClient bean and of repositories to the default store take part in the caller's
-     *     JDBC, JPA or R2DBC transaction. The store must be a state.postgresql or state.mysql in the database of that transaction.
      * @param prefixNewTables Whether a state store in PostgreSQL creates the tables inlay_state and inlay_metadata, instead of state
      *     and dapr_metadata. Tables that exist are used under either name.
      */
@@ -133,7 +131,6 @@ public record InlayProperties(
             @Nullable Boolean embedded,
             @Nullable String path,
             @DefaultValue Map<String, String> metadata,
-            @DefaultValue("false") boolean transactional,
             @DefaultValue("true") boolean prefixNewTables) {}
 
     /**
@@ -295,21 +292,18 @@ public record InlayProperties(
     /**
      * Settings of the outbox.
      *
-     * @param enabled Whether events that are published in a database transaction are stored in it, and sent after the commit.
-     *     Otherwise they are sent at once.
+     * @param enabled Whether events, changes of jobs and calls of workflows are stored in the caller's transaction, and sent after the
+     *     commit. Otherwise they are refused in a transaction, unless they ask for immediately().
      * @param table Table for the events that are not sent yet.
      * @param createTables Whether to create missing tables of the outbox and the inbox. Defaults to true, but to false if the
      *     application uses Flyway or Liquibase, and for databases that are not the primary one.
      * @param pollInterval Longest interval to look for events of other instances. It is shorter while such events keep coming.
-     * @param jobs Whether jobs that are scheduled or deleted in a database transaction are changed through the outbox, after the
-     *     commit. Otherwise they are changed at once. Defaults to true in databases that have the table of the outbox.
      */
     public record Outbox(
             @DefaultValue("true") boolean enabled,
             @DefaultValue("inlay_outbox") String table,
             @Nullable Boolean createTables,
-            @DefaultValue("200ms") Duration pollInterval,
-            @Nullable Boolean jobs) {}
+            @DefaultValue("200ms") Duration pollInterval) {}
 
     /**
      * Settings of the inbox.

@@ -145,7 +145,14 @@ final class Activation {
     }
 
     private Mono<Object> run(ActorMethod method, @Nullable Object[] arguments) {
-        return environment.runner().run(method, method.isPrivate() ? target : proxy, arguments, usage);
+        return environment
+                .runner()
+                .run(
+                        method,
+                        method.isPrivate() ? target : proxy,
+                        arguments,
+                        usage,
+                        method.isReadOnly() ? null : memory::addMessage);
     }
 
     private static <T> Mono<T> mapResult(Mono<Object> code, Function<@Nullable Object, T> mapper) {
@@ -229,7 +236,9 @@ final class Activation {
         ActorMethod callback = type.onDeactivate();
         Mono<?> deactivated = callback == null
                 ? Mono.empty()
-                : environment.runner().run(callback, callback.isPrivate() ? target : proxy, NO_ARGUMENTS, new Usage());
+                : environment
+                        .runner()
+                        .run(callback, callback.isPrivate() ? target : proxy, NO_ARGUMENTS, new Usage(), null);
         return Handoff.fromCaller(usage.close(), DetachedScheduler.INSTANCE)
                 .then(deactivated)
                 .then()

@@ -6,6 +6,7 @@ import dev.inlay.actor.ActorTrigger.Kind;
 import dev.inlay.actor.RawActorClient;
 import dev.inlay.actor.RawActorClient.StateChange;
 import dev.inlay.codec.JsonCodec;
+import dev.inlay.pubsub.PublishRequest;
 import dev.inlay.state.StoredValue;
 import java.util.ArrayList;
 import java.util.List;
@@ -107,6 +108,11 @@ final class ActorMemory implements HeldValue.TurnState {
 
     ActorContext context() {
         return wakeups;
+    }
+
+    /** Adds an event or a change of a job to the current turn. */
+    void addMessage(PublishRequest message) {
+        wakeups.add(message);
     }
 
     /** See {@link DeclaredReminders#restore}. */

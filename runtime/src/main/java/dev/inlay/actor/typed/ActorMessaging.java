@@ -27,17 +27,15 @@ record ActorMessaging(Function<Class<?>, Object> clients, StoredContext context,
     /** @param turn gets the events with their ids, so that each is the same whenever it is sent */
     PublishClient publishClient(Consumer<PublishRequest> turn) {
         EventPreparation events = client(EventPreparation.class);
-        PublishClient immediate = client(PublishClient.class);
-        PublishClient committed = events.withPublisher(
+        return events.withPublisher(
                 event -> events.prepare(event).doOnNext(turn).then());
-        return (pubsub, topic, event, options) ->
-                (options.isImmediate() ? immediate : committed).publish(pubsub, topic, event, options);
     }
 
     /** @param turn gets the changes */
     JobClient jobClient(Consumer<PublishRequest> turn) {
-        return client(JobChanges.class).client((topic, change) -> Mono.fromRunnable(() -> turn.accept(change.get()))
-                .thenReturn(true));
+        return client(JobChanges.class)
+                .client((topic, change) ->
+                        Mono.fromRunnable(() -> turn.accept(change.get())).thenReturn(true));
     }
 
     /** Sends what one of these clients has given to a turn. */

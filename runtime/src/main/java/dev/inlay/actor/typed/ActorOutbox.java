@@ -96,7 +96,7 @@ final class ActorOutbox {
                     ActorError.STATE_SAVE,
                     "the events and jobs that wait in the actor " + actor + " would have " + bytes
                             + " bytes (expected: at most " + MAX_BYTES
-                            + "; cure: smaller events, or a broker that accepts the earlier ones)");
+                            + "; cure: smaller events, immediately() for those that need not wait for the commit, or a broker that accepts the earlier ones)");
         }
     }
 

@@ -5,9 +5,12 @@ import dev.inlay.internal.call.BackgroundMethod;
 import dev.inlay.internal.call.ReturnStyle;
 import dev.inlay.internal.call.RunSupervisor;
 import dev.inlay.internal.call.SupervisedRun;
+import dev.inlay.pubsub.PublishRequest;
+import dev.inlay.pubsub.internal.TurnMessages;
 import dev.inlay.time.internal.DetachedScheduler;
 import dev.inlay.time.internal.Handoff;
 import dev.inlay.time.internal.InterruptibleCall;
+import java.util.function.Consumer;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 import reactor.core.publisher.Mono;
@@ -23,24 +26,41 @@ record MethodRunner(
         ActorDependencies dependencies,
         Function<ActorMethod, @Nullable BackgroundMethod> reminders) {
 
-    /** Runs a method. The result is empty if it returns nothing, and a list if it returns a {@code Flux}. */
-    Mono<Object> run(ActorMethod method, Object actor, @Nullable Object[] arguments, Usage usage) {
+    /**
+     * Runs a method. The result is empty if it returns nothing, and a list if it returns a {@code Flux}.
+     *
+     * @param turn gets what the method gives to the clients of the application; null to let those act at once
+     */
+    Mono<Object> run(
+            ActorMethod method,
+            Object actor,
+            @Nullable Object[] arguments,
+            Usage usage,
+            @Nullable Consumer<PublishRequest> turn) {
         Mono<Object> call = Mono.deferContextual(context -> {
             BackgroundMethod declared = reminders.apply(method);
             BackgroundMethod reminder = declared == null || AdmittedCall.of(context) == null ? null : declared;
             SupervisedRun run = new SupervisedRun(method.qualifiedName());
             RunSupervisor.cancelStatementsOnStop(run);
             usage.enter();
-            run.onEnd(usage::exit);
+            TurnMessages messages = new TurnMessages(turn);
+            run.onEnd(() -> {
+                messages.end();
+                usage.exit();
+            });
             Mono<Object> result = run.call(
                     method.style(),
                     all -> required(
                             method,
-                            CallContext.runInChain(CallContext.chain(context), () -> method.invoke(actor, all))),
+                            messages.call(() -> CallContext.runInChain(
+                                    CallContext.chain(context), () -> method.invoke(actor, all)))),
                     arguments,
                     code -> reminder == null
                             ? InterruptibleCall.on(scheduler, code)
                             : reminder.onThread(scheduler, () -> actor, code));
+            if (method.isReactive()) {
+                result = result.contextWrite(messages::addTo);
+            }
             return reminder == null ? result : reminder.supervisor().supervise(run, RunSupervisor.Limits.NONE, result);
         });
         // Another caller may complete a stage.

@@ -226,7 +226,7 @@ final class Wakeups implements ActorContext {
         return messaging.jobClient(this::add);
     }
 
-    private void add(PublishRequest message) {
+    void add(PublishRequest message) {
         synchronized (turn) {
             turn.checkChangeable();
             long bytes = messageBytes + ActorOutbox.size(message);

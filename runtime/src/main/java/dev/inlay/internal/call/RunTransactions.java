@@ -16,16 +16,25 @@ public final class RunTransactions {
     private final SupervisedRun run;
     private final Map<Object, Open> open = new ConcurrentHashMap<>();
 
+    // Of the last transaction of the method itself. Advice around it may call it again.
+    private volatile boolean hasThrown;
+    private volatile boolean isDiscarded;
+
+    /** Until the next commit. */
+    private volatile boolean isInboxRolledBack;
+
     /** One transaction. Its lock keeps the connection from returning to the pool while a cancellation is on its way. */
     public static final class Open {
 
+        private final boolean isOwn;
         private final boolean recordsFailure;
         private final ReentrantLock lock = new ReentrantLock();
         private volatile @Nullable Runnable cancelStatement;
         private boolean hasAllWork;
         private Runnable afterCommit = () -> {};
 
-        private Open(boolean recordsFailure) {
+        private Open(boolean isOwn, boolean recordsFailure) {
+            this.isOwn = isOwn;
             this.recordsFailure = recordsFailure;
         }
 
@@ -51,6 +60,11 @@ public final class RunTransactions {
             }
         }
 
+        /** Whether it is the transaction of the method that Inlay has called. */
+        public boolean isOwn() {
+            return isOwn;
+        }
+
         /** Whether it is the transaction of the method, and the method has succeeded. */
         public boolean hasAllWork() {
             return hasAllWork;
@@ -67,7 +81,48 @@ public final class RunTransactions {
 
     /** @param name Spring names a transaction after its method. That of the run itself records no failure, even if it begins late */
     public void beforeBegin(Object transaction, String name) {
-        open.put(transaction, new Open(run.stopOrder() != null && !isOwn(name)));
+        boolean isOwn = isOwn(name);
+        if (isOwn) {
+            hasThrown = false;
+            isDiscarded = false;
+        }
+        open.put(transaction, new Open(isOwn, run.stopOrder() != null && !isOwn));
+    }
+
+    /** A transactional method has thrown an exception. Returns whether it is the method of the run. */
+    public boolean noteFailure(String name) {
+        boolean isOwn = isOwn(name);
+        if (isOwn) {
+            hasThrown = true;
+        }
+        return isOwn;
+    }
+
+    /** Inlay has rolled back a transaction of a service that Spring would have committed. */
+    public void noteInboxRollback() {
+        isInboxRolledBack = true;
+    }
+
+    /** For a transaction that may write. After an exception, the advice around the method decides whether the run has failed. */
+    public void beforeRollback(Open transaction) {
+        if (transaction.isOwn) {
+            isDiscarded = !hasThrown;
+        }
+    }
+
+    /** @throws IllegalStateException if the method has returned normally, although its work was rolled back */
+    void checkNotDiscarded() {
+        if (isInboxRolledBack) {
+            throw new IllegalStateException(
+                    run.name() + " has caught a checked exception, which has rolled back a transaction with a record"
+                            + " of the inbox (cure: to commit after that exception, list it in noRollbackFor)");
+        }
+        if (isDiscarded) {
+            throw new IllegalStateException(
+                    run.name() + " has returned, but its transaction was marked rollback-only, so none of its"
+                            + " changes are committed (cure: to end without changes, return before making them, or make them in a service with"
+                            + " a transaction of its own)");
+        }
     }
 
     /** The name of the run lacks the package, and the classes around a nested one. */
@@ -107,6 +162,7 @@ public final class RunTransactions {
         if (ended != null) {
             ended.setCancellation(null);
             if (isCommitted) {
+                isInboxRolledBack = false;
                 ended.afterCommit.run();
             }
         }

@@ -137,6 +137,7 @@ public final class SupervisedRun {
         Object returned = null;
         try (AutoCloseable ignored = bind()) {
             returned = ReturnStyle.awaitPlainFuture(code.invoke(arguments));
+            checkNotDiscarded();
             return returned;
         } finally {
             synchronized (this) {
@@ -144,6 +145,12 @@ public final class SupervisedRun {
                 stage = returned instanceof CompletionStage<?> unfinished ? unfinished : null;
                 state = stage == null ? State.RETURNED : State.IN_STAGE;
             }
+        }
+    }
+
+    private synchronized void checkNotDiscarded() {
+        if (transactions != null) {
+            transactions.checkNotDiscarded();
         }
     }
 

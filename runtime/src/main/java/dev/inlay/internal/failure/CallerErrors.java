@@ -293,4 +293,15 @@ public final class CallerErrors {
                                 || cause instanceof UnknownHostException
                                 || (cause instanceof InlayException known && known.isRetryable()));
     }
+
+    /**
+     * For a call that a rollback would not take back.
+     *
+     * @param what as {@code an event}
+     * @param wayOut the method with which a caller leaves its transaction
+     */
+    public static IllegalStateException cannotJoinTransaction(String what, String cause, String cure, String wayOut) {
+        return new IllegalStateException(what + " cannot be part of the caller's transaction, because " + cause
+                + " (cure: " + cure + "; to let it happen whether or not the transaction commits, use " + wayOut + ")");
+    }
 }

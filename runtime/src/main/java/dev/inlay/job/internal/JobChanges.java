@@ -21,14 +21,11 @@ public interface JobChanges {
     /** A client that offers each change to an outbox. It does not leave the caller's thread before it does so. */
     JobClient client(JobOutbox outbox);
 
-    /** @param client that of the runtime, or one from {@link #client}. The result changes named jobs as it does */
-    JobClient withTasks(JobClient client, TaskSink.Source transactions);
+    /** The same for named jobs. Tasks go to the caller's transaction, or else to the turn of the calling actor. */
+    JobClient client(JobOutbox outbox, TaskSink.Source transactions);
 
     /** No transaction reaches it unless the scheduler is that of a cluster on PostgreSQL or MySQL. */
     TaskTable taskTable();
-
-    /** Whether the application has a method that only background tasks can call. */
-    boolean expectsTasks();
 
     /** The clock from which delays count. */
     TimeSource time();

@@ -22,4 +22,7 @@ public interface SqlTransaction extends Sql {
 
     /** Waits for work outside of the transaction, and continues where the transaction can be used. */
     <T> Mono<T> await(Mono<T> work);
+
+    /** For a store that is in no database: runs an action, which must not block, if the transaction is rolled back. */
+    Mono<Void> afterRollback(Runnable undo);
 }

@@ -5,13 +5,16 @@ import dev.inlay.state.StateClient;
 import java.util.List;
 import reactor.core.publisher.Mono;
 
-/** Clients whose calls to the default store take part in the database transaction of their caller. The runtime itself never uses them. */
+/** Clients whose calls take part in the database transaction of their caller. The runtime itself never uses them. */
 public record TransactionalClients(StateClient typed, RawStateClient raw) {
 
     /** A client of the state building block. */
     public interface Factory {
 
-        /** @param ofCaller the transactions that its subscriber is in, in the order of preference. It must not change the thread */
+        /**
+         * @param ofCaller the transactions that its subscriber is in, in the order of preference. It is empty outside a transaction, and
+         *     has an empty list in a transaction of an unknown database. It must not change the thread
+         */
         TransactionalClients create(Mono<List<SqlTransaction>> ofCaller);
     }
 }

@@ -141,8 +141,7 @@ class MySqlApplicationTests {
     @EnumSource
     void stateAndTasksCommitWithTheTransactionOfTheApplication(Vendor vendor) {
         createDatabase(vendor);
-        try (ConfigurableApplicationContext depot =
-                start(server.jdbcUrl(database), "--inlay.state.transactional=true", "--inlay.outbox.enabled=false")) {
+        try (ConfigurableApplicationContext depot = start(server.jdbcUrl(database), "--inlay.outbox.enabled=false")) {
             BlockingStateClient state = depot.getBean(StateClient.class).blocking();
             BlockingJobClient jobs = depot.getBean(JobClient.class).blocking();
             JdbcTemplate sql = depot.getBean(JdbcTemplate.class);
@@ -199,8 +198,7 @@ class MySqlApplicationTests {
         try {
             useEveryBlock(
                     server.jdbcUrl(database) + "&sessionVariables=sql_safe_updates=1,default_storage_engine=MyISAM",
-                    "--spring.datasource.type=com.alibaba.druid.pool.DruidDataSource",
-                    "--inlay.state.transactional=true");
+                    "--spring.datasource.type=com.alibaba.druid.pool.DruidDataSource");
         } finally {
             System.clearProperty("druid.filters");
         }

@@ -75,7 +75,6 @@ final class RunningLedger implements AutoCloseable {
                         ? "--spring.r2dbc.url=" + url.replaceFirst("jdbc:(.*//)(.*)\\?.*", "r2dbc:$1postgres@$2")
                         : "--spring.datasource.url=" + url,
                 "--inlay.isolated=true",
-                "--inlay.state.transactional=true",
                 "--inlay.components.statestore.type=" + type,
                 "--inlay.components.statestore.metadata.actorStateStore=true",
                 "--inlay.components.statestore.init-timeout=60s",
@@ -109,6 +108,11 @@ final class RunningLedger implements AutoCloseable {
                         .transactional(work)
                 : Mono.fromCallable(() -> new TransactionTemplate(bean(PlatformTransactionManager.class), definition)
                         .execute(status -> work.block()));
+    }
+
+    /** Continues on the thread of a JDBC transaction after the call. */
+    <T> Mono<T> onOwnThread(Mono<T> call) {
+        return driver == Driver.R2DBC ? call : Mono.fromCallable(call::block);
     }
 
     /** A statement of the application. */

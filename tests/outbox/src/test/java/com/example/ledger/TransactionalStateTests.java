@@ -7,11 +7,16 @@ import static org.awaitility.Awaitility.await;
 import com.example.ledger.Accounts.Account;
 import com.example.ledger.RunningLedger.Driver;
 import com.example.runs.Server;
+import dev.inlay.InlayRuntime;
 import dev.inlay.actor.ActorClient;
 import dev.inlay.codec.TypeRef;
+import dev.inlay.error.InlayException;
+import dev.inlay.error.LockError;
 import dev.inlay.error.StateError;
+import dev.inlay.lock.BlockingHeldLock;
 import dev.inlay.lock.HeldLock;
 import dev.inlay.lock.LockClient;
+import dev.inlay.state.BlockingStateClient;
 import dev.inlay.state.EtagMismatchException;
 import dev.inlay.state.StateClient;
 import dev.inlay.state.StateEntry;
@@ -35,6 +40,7 @@ import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
+import javax.sql.DataSource;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Named;
@@ -43,6 +49,8 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.springframework.dao.OptimisticLockingFailureException;
+import org.springframework.jdbc.datasource.DriverManagerDataSource;
+import org.springframework.jdbc.support.JdbcTransactionManager;
 import org.springframework.transaction.PlatformTransactionManager;
 import org.springframework.transaction.TransactionDefinition;
 import org.springframework.transaction.support.DefaultTransactionDefinition;
@@ -303,15 +311,16 @@ class TransactionalStateTests {
 
     @ParameterizedTest(autoCloseArguments = false)
     @MethodSource("ledgers")
-    void another_store_and_the_runtimes_own_client_take_no_part(RunningLedger ledger) {
+    void every_store_of_the_database_takes_part_unless_the_client_leaves_the_transaction(RunningLedger ledger) {
         StateClient archive = ledger.state.store("archive");
 
         rollBack(ledger, archive.store("statestore").save("by name", 1).then(archive.save("archived", 1)));
+        rollBack(ledger, ledger.state.immediately().save("immediate", 1));
         rollBack(ledger, ledger.outside.save("of the runtime", 1));
 
-        assertThat(archive.blocking().get("archived", Integer.class)).contains(1);
-        assertThat(ledger.hasValue("of the runtime")).isTrue();
+        assertThat(archive.blocking().get("archived", Integer.class)).isEmpty();
         assertThat(ledger.hasValue("by name")).isFalse();
+        assertThat(List.of("immediate", "of the runtime")).allMatch(ledger::hasValue);
     }
 
     @ParameterizedTest(autoCloseArguments = false)
@@ -326,7 +335,7 @@ class TransactionalStateTests {
                                 .then(ledger.state.save("tenant", 2)))
                         .block(LIMIT))
                 .isInstanceOf(StateStoreException.class)
-                .hasMessageContaining("another server, database or search path (cure:");
+                .hasMessageContainingAll("another database or schema", "StateClient.immediately()");
     }
 
     @ParameterizedTest(autoCloseArguments = false)
@@ -530,7 +539,7 @@ class TransactionalStateTests {
                         + server.getPort() + "/postgres",
                 "--ledger.second-database=" + server.getJdbcUrl("postgres", "postgres"))) {
             assertThatThrownBy(() -> rollBack(ledger, ledger.state.save("lost", 1)))
-                    .hasMessageContaining("another server, database or search path (cure:");
+                    .hasMessageContainingAll("another database or schema", "StateClient.immediately()");
 
             ledger.secondDatabase()
                     .executeWithoutResult(status -> rollBack(ledger, ledger.state.save("of the outer", 1)));
@@ -545,18 +554,92 @@ class TransactionalStateTests {
     }
 
     @Test
-    void a_store_of_another_type_is_refused_in_a_transaction() {
+    void a_store_in_memory_is_rolled_back_and_one_on_another_server_is_called_remotely() {
+        String mariaDb = Server.MARIADB.newDatabase();
         try (RunningLedger ledger = new RunningLedger(
-                server,
-                "in_memory",
+                mariaDb,
                 Driver.JDBC,
-                "v2",
-                "--inlay.state.default-store=memory",
-                "--inlay.components.memory.type=state.in-memory")) {
-            assertThatThrownBy(() -> rollBack(ledger, ledger.state.save("lost", 1)))
-                    .hasMessageContaining("state.in-memory cannot take part");
-            ledger.state.blocking().save("outside", 1);
-            assertThat(ledger.hasValue("outside")).isTrue();
+                "state.in-memory",
+                "v1",
+                "--inlay.components.remote.type=state.postgresql",
+                "--inlay.components.remote.init-timeout=60s",
+                "--inlay.components.remote.metadata.tableName=remote",
+                "--inlay.components.remote.metadata.metadataTableName=remote_metadata",
+                "--inlay.components.remote.metadata.connectionString=postgres://postgres@localhost:" + server.getPort()
+                        + "/postgres")) {
+            StateClient state = ledger.state;
+            state.blocking().saveAll(Map.of("changed", 1, "deleted", 1));
+
+            rollBack(
+                    ledger,
+                    state.save("changed", 2)
+                            .then(state.save("changed", 3))
+                            .then(state.delete("deleted"))
+                            .then(state.save("created", 1))
+                            .then(state.store("remote").save("remote", 1)));
+            ledger.inTransaction(state.save("kept", 1)
+                            .then(rolledBack(ledger, TransactionDefinition.PROPAGATION_NESTED, state.save("kept", 2))))
+                    .block(LIMIT);
+
+            assertThat(List.of("changed", "deleted", "kept"))
+                    .allSatisfy(key ->
+                            assertThat(state.blocking().get(key, Integer.class)).contains(1));
+            assertThat(ledger.hasValue("created")).isFalse();
+            assertThat(state.blocking().store("remote").get("remote", Integer.class))
+                    .contains(1);
         }
+    }
+
+    @Test
+    void a_transaction_of_an_unknown_database_can_read_but_not_write() {
+        RunningLedger ledger = ledger("JDBC_v2");
+        BlockingStateClient state = ledger.state.blocking();
+        DataSource unknown = new DriverManagerDataSource(server.getJdbcUrl("postgres", "jdbc_v2"));
+
+        new TransactionTemplate(new JdbcTransactionManager(unknown)).executeWithoutResult(status -> {
+            assertThatThrownBy(() -> state.save("unknown", 1))
+                    .hasMessageContainingAll("does not know its database", "immediately()");
+            state.immediately().save("unknown", 2);
+            assertThat(state.get("unknown", Integer.class)).contains(2);
+        });
+    }
+
+    @ParameterizedTest(autoCloseArguments = false)
+    @MethodSource("ledgers")
+    void a_lock_is_held_until_its_transaction_ends_and_can_be_taken_again_in_it(RunningLedger ledger) {
+        LockClient locks = ledger.bean(LockClient.class);
+        LockClient outside = ledger.bean(InlayRuntime.class).client(LockClient.class);
+        Mono<Long> token =
+                ledger.onOwnThread(locks.withLock("account", Duration.ZERO, lock -> Mono.just(lock.fencingToken())));
+        Mono<Void> work = token.flatMap(
+                        first -> token.doOnNext(second -> assertThat(second).isEqualTo(first)))
+                .then(outside.tryLock("account").hasElement())
+                .doOnNext(isFree -> assertThat(isFree).isFalse())
+                .then();
+
+        ledger.inTransaction(work).block(LIMIT);
+        rollBack(ledger, work);
+
+        assertThat(outside.blocking().withLock("account", Duration.ZERO, BlockingHeldLock::isHeld))
+                .isTrue();
+    }
+
+    @ParameterizedTest(autoCloseArguments = false)
+    @MethodSource("onPostgres")
+    void the_loss_of_a_lock_prevents_the_commit(RunningLedger ledger) {
+        Mono<Void> lose = ledger.onOwnThread(ledger.bean(LockClient.class)
+                .lease(Duration.ofSeconds(1))
+                .lock("fragile", Duration.ZERO)
+                .delayUntil(lock -> Mono.fromRunnable(() -> ledger.admin.update("delete from inlay_locks"))
+                        .subscribeOn(Schedulers.boundedElastic()))
+                .flatMap(HeldLock::whenLost));
+
+        assertThatThrownBy(
+                        () -> ledger.inTransaction(ledger.insert("unprotected").then(lose))
+                                .block(LIMIT))
+                .isInstanceOfSatisfying(
+                        InlayException.class, error -> assertThat(error.code()).isEqualTo(LockError.LOST));
+
+        assertThat(ledger.hasRow("unprotected")).isFalse();
     }
 }

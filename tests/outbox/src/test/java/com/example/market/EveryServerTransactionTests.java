@@ -73,8 +73,7 @@ class EveryServerTransactionTests {
             RecordingPool pool = new RecordingPool();
             pool.setJdbcUrl(server == Server.MYSQL ? CONTAINERS.urlFor(server.newDatabase()) : server.newDatabase());
             Access access = server == Server.MARIADB ? Access.JPA : Access.JDBC;
-            return Instance.start(
-                    Market.class, access, pool, home.resolve(server.name()), "inlay.state.transactional=true");
+            return Instance.start(Market.class, access, pool, home.resolve(server.name()));
         });
         state = app.bean(StateClient.class).blocking();
         sql = app.bean(JdbcTemplate.class);

@@ -45,7 +45,7 @@ class StrictMariaDbTests {
         server = new MySqlServer(
                 Vendor.MARIADB, data, false, "--innodb-snapshot-isolation=ON", "--innodb-rollback-on-timeout");
         pool = Instance.pool(server.jdbcUrl(server.createDatabase()), 10);
-        app = Instance.start(Market.class, Access.JDBC, pool, home, "inlay.state.transactional=true");
+        app = Instance.start(Market.class, Access.JDBC, pool, home);
     }
 
     @AfterAll

@@ -20,7 +20,6 @@ final class TransactionCases {
                 home,
                 server.cluster(),
                 "--inlay.isolated=false",
-                "--inlay.state.transactional=true",
                 "--spring.datasource.hikari.auto-commit=" + autoCommit);
         SpringCases spring = new SpringCases(office);
         ConnectionCases connections = new ConnectionCases(office);

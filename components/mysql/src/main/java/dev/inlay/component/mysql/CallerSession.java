@@ -44,6 +44,10 @@ record CallerSession(String place, String characterSet, BigInteger lastInsertId)
                 .get(0);
     }
 
+    boolean isOnServerOf(String otherPlace) {
+        return place.split("/", 2)[0].equals(otherPlace.split("/", 2)[0]);
+    }
+
     void checkCharacterSet() {
         if (!characterSet.equals("utf8mb4")) {
             throw new IllegalStateException("the connection of the caller's transaction has the character set "

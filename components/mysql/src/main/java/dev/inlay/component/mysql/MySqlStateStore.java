@@ -10,7 +10,6 @@ import dev.inlay.internal.sql.ExpiryCleanup;
 import dev.inlay.internal.sql.SessionSetup;
 import dev.inlay.internal.sql.SqlProduct;
 import dev.inlay.internal.sql.Work;
-import dev.inlay.state.StateStore;
 import dev.inlay.state.internal.IndexedStore;
 import dev.inlay.state.internal.JoinableStore;
 import dev.inlay.state.internal.SqlTransaction;
@@ -144,18 +143,28 @@ final class MySqlStateStore extends StateOperations implements JoinableStore, In
 
     /** Asks for each call, because a connection of the application can lead to another database each time. */
     @Override
-    public Mono<StateStore> join(SqlTransaction transaction) {
+    public Mono<Reach> join(SqlTransaction transaction) {
         // The store's server may have failed over since it was asked.
         Mono<String> current = Mono.defer(() -> transaction.await(reads.read(CallerSession.Store::of)))
                 .doOnNext(found -> own = found)
                 .map(CallerSession.Store::place);
+        Mono<Reach> inMySql = transaction
+                .withSession(CallerSession::of)
+                .flatMap(caller -> (caller.place().equals(own.place()) ? Mono.just(caller.place()) : current)
+                        .map(place -> reach(transaction, caller, place)))
+                .defaultIfEmpty(
+                        new Reach.Blocked("state in MySQL cannot join a transaction of R2DBC", "use JDBC or JPA"));
         return transaction
                 .product()
-                .filter(SqlProduct.MYSQL::hasName)
-                .flatMap(product -> transaction.withSession(CallerSession::of))
-                .filterWhen(caller ->
-                        caller.place().equals(own.place()) ? Mono.just(true) : current.map(caller.place()::equals))
-                .map(caller -> new JoinedStateStore(initialized(joinedTable), transaction, caller, own.maxPacket()));
+                .flatMap(product -> SqlProduct.MYSQL.hasName(product) ? inMySql : Mono.just(new Reach.OtherServer()));
+    }
+
+    private Reach reach(SqlTransaction transaction, CallerSession caller, String ofStore) {
+        if (caller.place().equals(ofStore)) {
+            return new Reach.Joined(
+                    new JoinedStateStore(initialized(joinedTable), transaction, caller, own.maxPacket()));
+        }
+        return caller.isOnServerOf(ofStore) ? Reach.Blocked.OTHER_TABLE : new Reach.OtherServer();
     }
 
     @Override

@@ -8,7 +8,6 @@ import dev.inlay.internal.memory.BulkLimits;
 import dev.inlay.internal.sql.Database;
 import dev.inlay.internal.sql.ExpiryCleanup;
 import dev.inlay.internal.sql.Row;
-import dev.inlay.state.StateStore;
 import dev.inlay.state.StoreGet;
 import dev.inlay.state.StoredValue;
 import dev.inlay.state.internal.IndexedStore;
@@ -96,11 +95,11 @@ final class PostgresStateStore extends StateOperations implements JoinableStore,
     }
 
     @Override
-    public Mono<StateStore> join(SqlTransaction transaction) {
+    public Mono<Reach> join(SqlTransaction transaction) {
         return access.identity()
-                .isReachedBy(transaction)
-                .filter(isReached -> isReached)
-                .map(isReached -> new JoinedStateStore(table, statements, new CallerConnection(transaction)));
+                .obstacle(transaction)
+                .switchIfEmpty(Mono.fromSupplier(() ->
+                        new Reach.Joined(new JoinedStateStore(table, statements, new CallerConnection(transaction)))));
     }
 
     @Override

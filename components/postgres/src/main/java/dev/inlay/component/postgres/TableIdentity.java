@@ -1,7 +1,9 @@
 package dev.inlay.component.postgres;
 
 import dev.inlay.internal.sql.Sql;
+import dev.inlay.state.internal.JoinableStore.Reach;
 import dev.inlay.state.internal.SqlTransaction;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 import reactor.core.publisher.Mono;
 
@@ -29,6 +31,13 @@ final class TableIdentity {
         boolean leadsTo(@Nullable Place store) {
             return store != null && table.equals(store.table) && (server == null || server.equals(store.server));
         }
+
+        @Nullable Reach obstacleTo(Place store) {
+            if (leadsTo(store)) {
+                return null;
+            }
+            return Objects.equals(server, store.server) ? Reach.Blocked.OTHER_TABLE : new Reach.OtherServer();
+        }
     }
 
     TableIdentity(Sql own, StateTable table) {
@@ -36,15 +45,17 @@ final class TableIdentity {
         this.name = table.name();
     }
 
-    Mono<Boolean> isReachedBy(SqlTransaction transaction) {
+    /** Empty if the transaction reaches the table. */
+    Mono<Reach> obstacle(SqlTransaction transaction) {
         // The store's server may have restarted or failed over since it was asked.
         Mono<Place> current = Mono.defer(() -> transaction.await(placeOf(own))).doOnNext(place -> known = place);
         return transaction
                 .product()
-                .filter("PostgreSQL"::equals)
-                .flatMap(product -> placeOf(new CallerConnection(transaction)))
-                .flatMap(place -> place.leadsTo(known) ? Mono.just(true) : current.map(place::leadsTo))
-                .defaultIfEmpty(false);
+                .flatMap(product -> product.equals("PostgreSQL")
+                        ? placeOf(new CallerConnection(transaction))
+                                .filter(place -> !place.leadsTo(known))
+                                .flatMap(place -> current.mapNotNull(place::obstacleTo))
+                        : Mono.just(new Reach.OtherServer()));
     }
 
     private Mono<Place> placeOf(Sql connection) {

@@ -33,9 +33,7 @@ final class BuildTimeProperties implements InitializingBean {
             "inlay.cluster.store", false,
             "inlay.isolated", false,
             "inlay.kubernetes.enabled", false,
-            "inlay.outbox.jobs", false,
-            "inlay.shutdown-delay", false,
-            "inlay.state.transactional", false);
+            "inlay.shutdown-delay", false);
 
     private final Set<String> onInBuild;
     private final Environment environment;

@@ -11,6 +11,9 @@ import dev.inlay.component.ComponentFactory;
 import dev.inlay.internal.call.EventContext;
 import dev.inlay.internal.call.StoredContext;
 import dev.inlay.internal.http.AppMiddleware;
+import dev.inlay.job.JobClient;
+import dev.inlay.job.internal.JobChanges;
+import dev.inlay.pubsub.internal.TurnMessages;
 import dev.inlay.spring.AppIdentityResolver;
 import dev.inlay.spring.InlayProperties;
 import dev.inlay.spring.InlayRuntimeCustomizer;
@@ -58,6 +61,7 @@ import org.springframework.context.annotation.Role;
 import org.springframework.core.Ordered;
 import org.springframework.core.annotation.Order;
 import org.springframework.core.env.Environment;
+import reactor.core.publisher.Mono;
 
 /**
  * {@link AutoConfiguration Auto-configuration} for the Inlay runtime, its clients and its lifecycle. Each bean backs
@@ -190,6 +194,14 @@ public class InlayAutoConfiguration {
                     middleware);
         }
         return runtime;
+    }
+
+    /** For an application without Spring's transactions. */
+    @Bean
+    @Lazy
+    @ConditionalOnMissingBean
+    JobClient inlayJobClient(InlayRuntime runtime) {
+        return runtime.client(JobChanges.class).client((topic, change) -> TurnMessages.offer(change), Mono::empty);
     }
 
     private static boolean hasBean(ListableBeanFactory beans, Class<?> type) {

@@ -9,7 +9,6 @@ import dev.inlay.internal.actor.InternalActorTypes;
 import dev.inlay.job.BlockingJobClient;
 import dev.inlay.job.JobClient;
 import dev.inlay.job.internal.JobChanges;
-import dev.inlay.job.internal.TaskSink;
 import dev.inlay.pubsub.BlockingPublishClient;
 import dev.inlay.pubsub.EventPreparation;
 import dev.inlay.pubsub.PublishClient;
@@ -119,20 +118,6 @@ public class InlayOutboxAutoConfiguration {
         return databases::get;
     }
 
-    /** Never lazy, because the outbox must apply what was committed before a crash, whether or not a bean uses jobs again. */
-    @Bean
-    @Lazy(false)
-    @Conditional(OnDatabase.class)
-    @ConditionalOnMissingBean
-    @ConditionalOnProperty("inlay.outbox.jobs")
-    JobClient inlayJobClient(
-            ObjectProvider<Outbox> outbox, ObjectProvider<TaskSink.Source> tasks, InlayRuntime runtime) {
-        Outbox enabled = outbox.getIfAvailable();
-        JobClient named = enabled == null ? runtime.client(JobClient.class) : enabled.jobClient(runtime);
-        TaskSink.Source transactions = tasks.getIfAvailable();
-        return transactions == null ? named : runtime.client(JobChanges.class).withTasks(named, transactions);
-    }
-
     @Bean
     @Lazy
     @Conditional(OnDatabase.class)
@@ -236,8 +221,7 @@ public class InlayOutboxAutoConfiguration {
             return JdbcDatabases.of(
                     dataSources.getIfUnique(),
                     unique != null && !(unique instanceof ResourceTransactionManager),
-                    all(beans, PlatformTransactionManager.class).toList(),
-                    managers.stream().toList());
+                    all(beans, PlatformTransactionManager.class).toList());
         }
 
         @Bean

@@ -11,8 +11,7 @@ final class UnsupportedDatabaseFailureAnalyzer extends AbstractFailureAnalyzer<U
     protected FailureAnalysis analyze(Throwable rootFailure, UnsupportedDatabaseException failure) {
         return new FailureAnalysis(
                 String.valueOf(failure.getMessage()),
-                "Set inlay.outbox.enabled to false, and do not use the inbox. Events are then published at once, also in"
-                        + " transactions that are rolled back later. The same holds for jobs.",
+                "Set inlay.outbox.enabled to false, and do not use the inbox. In a transaction, events, jobs and workflows then need immediately(), and a rollback does not take them back.",
                 failure);
     }
 }

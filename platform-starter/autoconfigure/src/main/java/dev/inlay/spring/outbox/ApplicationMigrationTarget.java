@@ -10,7 +10,8 @@ import reactor.core.publisher.Mono;
 /** The application's database for the migrator. Each statement is a transaction of its own. */
 final class ApplicationMigrationTarget implements MigrationTarget {
 
-    static final String IN_ANY_SCHEMA = "SELECT 1 FROM INFORMATION_SCHEMA.TABLES WHERE LOWER(TABLE_NAME) = :name";
+    private static final String IN_ANY_SCHEMA =
+            "SELECT 1 FROM INFORMATION_SCHEMA.TABLES WHERE LOWER(TABLE_NAME) = :name";
 
     private final SqlDatabase database;
     private final @Nullable String expectedTable;
@@ -53,7 +54,7 @@ final class ApplicationMigrationTarget implements MigrationTarget {
     }
 
     /** The parameter of {@link #IN_ANY_SCHEMA}. */
-    static Map<String, String> nameOf(String table) {
+    private static Map<String, String> nameOf(String table) {
         return Map.of("name", table.substring(table.lastIndexOf('.') + 1).toLowerCase(Locale.ROOT));
     }
 

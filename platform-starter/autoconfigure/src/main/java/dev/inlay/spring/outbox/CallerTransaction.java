@@ -1,16 +1,19 @@
 package dev.inlay.spring.outbox;
 
+import dev.inlay.annotation.InternalApi;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Function;
 import java.util.function.Predicate;
+import java.util.function.Supplier;
 import org.springframework.transaction.NoTransactionException;
 import org.springframework.transaction.reactive.TransactionSynchronizationManager;
 import reactor.core.publisher.Flux;
 import reactor.core.publisher.Mono;
 
-/** Chooses the database in which the outbox and the inbox write for a caller. */
-final class CallerTransaction {
+/** Finds the transaction of a caller, which belongs to its thread or to its Reactor context. */
+@InternalApi
+public final class CallerTransaction {
 
     private CallerTransaction() {}
 
@@ -42,7 +45,7 @@ final class CallerTransaction {
     }
 
     /** Whether the caller is in a transaction that may write. Does not ask the databases, because their beans may depend on the client. */
-    static Mono<Boolean> isInAny() {
+    public static Mono<Boolean> isInAny() {
         return ThreadTransaction.isWritable()
                 ? Mono.just(true)
                 : TransactionSynchronizationManager.forCurrentTransaction()
@@ -50,5 +53,19 @@ final class CallerTransaction {
                                 && transaction.isSynchronizationActive()
                                 && !transaction.isCurrentTransactionReadOnly())
                         .onErrorReturn(NoTransactionException.class, false);
+    }
+
+    /** The participant of this type in the caller's innermost transaction. Empty if there is none that may write. */
+    static <P extends TransactionParticipant> Mono<P> participant(Class<P> type, Supplier<P> factory) {
+        return Mono.defer(() -> ThreadTransaction.isWritable()
+                ? Mono.just(ThreadParticipation.of(type, factory))
+                : isInAny().flatMap(isOpen -> isOpen ? ReactiveParticipation.of(type, factory) : Mono.empty()));
+    }
+
+    /** Runs an action that does not block if the caller's transaction is rolled back, also to a savepoint of JDBC. */
+    public static Mono<Void> afterRollback(Runnable undo) {
+        return participant(RollbackActions.class, RollbackActions::new)
+                .doOnNext(actions -> actions.add(undo))
+                .then();
     }
 }

@@ -12,15 +12,12 @@ import java.util.function.Supplier;
 import reactor.core.publisher.Flux;
 import reactor.core.publisher.Mono;
 
-/**
- * Stores tasks and changes of jobs in the transaction of a given connection. The caller has asked for that, so {@code inlay.outbox.jobs} does
- * not matter.
- */
+/** Stores tasks and changes of jobs in the transaction of a given connection. */
 record ConnectionJobs(CallerConnection given, JobChanges changes, TaskOutbox outbox)
         implements JobOutbox, TaskSink, TaskSink.Source {
 
     JobClient client() {
-        return changes.withTasks(changes.client(this), this);
+        return changes.client(this, this);
     }
 
     @Override

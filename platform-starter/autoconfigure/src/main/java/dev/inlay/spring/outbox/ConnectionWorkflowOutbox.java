@@ -6,23 +6,15 @@ import java.sql.Connection;
 import java.util.function.Supplier;
 import reactor.core.publisher.Mono;
 
-/** Stores starts and signals in the transaction of a given connection. */
+/**
+ * Stores starts and signals in the transaction of a given connection. It remembers no start: nothing reports a rollback, after which a
+ * later signal would bring the start back.
+ */
 record ConnectionWorkflowOutbox(WorkflowOutbox outbox, CallerConnection given) implements WorkflowOutbox {
 
     @Override
     public Mono<Boolean> offer(Supplier<PublishRequest> event, Mono<Void> check) {
         return given.use(outbox.offer(event, check));
-    }
-
-    /** Nothing reports a rollback, after which a later signal would bring the start back. */
-    @Override
-    public Mono<Void> rememberStart(String instanceId, byte[] start) {
-        return Mono.empty();
-    }
-
-    @Override
-    public Mono<byte[]> rememberedStart(String instanceId) {
-        return Mono.empty();
     }
 
     @Override

@@ -53,6 +53,11 @@ public final class Inbox {
     }
 
     private static boolean await(Mono<Boolean> question) {
-        return Boolean.TRUE.equals(BlockingCalls.await(question, "a question to the inbox", "ReactiveInbox"));
+        boolean isNew = Boolean.TRUE.equals(BlockingCalls.await(question, "a question to the inbox", "ReactiveInbox"));
+        ThreadTransaction transaction = ThreadTransaction.current();
+        if (isNew && transaction != null) {
+            transaction.noteInboxRecord();
+        }
+        return isNew;
     }
 }

@@ -2,6 +2,8 @@ package dev.inlay.spring.outbox;
 
 import dev.inlay.InlayRuntime;
 import dev.inlay.lock.LockClient;
+import dev.inlay.lock.internal.JoinableLocks;
+import dev.inlay.lock.internal.TransactionLocks;
 import dev.inlay.spring.lifecycle.OutboxLifecycle;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnBean;
@@ -10,8 +12,9 @@ import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingBean
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Lazy;
 import org.springframework.transaction.PlatformTransactionManager;
+import reactor.core.publisher.Mono;
 
-/** {@link AutoConfiguration Auto-configuration} for a {@link LockClient} that notices the transaction of its caller. */
+/** {@link AutoConfiguration Auto-configuration} for a {@link LockClient} whose locks are held until the transaction of their holder ends. */
 @AutoConfiguration(
         afterName = "dev.inlay.spring.autoconfigure.InlayOutboxAutoConfiguration",
         beforeName = "dev.inlay.spring.autoconfigure.InlayAutoConfiguration")
@@ -23,6 +26,23 @@ class InlayLockTransactionAutoConfiguration {
     @Lazy
     @ConditionalOnMissingBean
     LockClient inlayLockClient(InlayRuntime runtime) {
-        return EarlyUnlockWarning.addTo(runtime.client(LockClient.class));
+        LockClient client = runtime.client(LockClient.class);
+        return client instanceof JoinableLocks locks
+                ? locks.joining(CallerTransaction.participant(Locks.class, () -> new Locks(new TransactionLocks()))
+                        .map(Locks::held))
+                : client;
+    }
+
+    private record Locks(TransactionLocks held) implements TransactionParticipant {
+
+        @Override
+        public void beforeCommit() {
+            held.checkHeld();
+        }
+
+        @Override
+        public Mono<Void> ended(boolean isCommitted) {
+            return held.end();
+        }
     }
 }

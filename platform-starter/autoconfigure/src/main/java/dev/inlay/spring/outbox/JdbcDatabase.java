@@ -52,7 +52,6 @@ public final class JdbcDatabase implements SqlDatabase, AutoCloseable {
     private final TransactionProbe probe;
     private final boolean isGlobal;
     private final boolean isPrimary;
-    private final boolean isOutboxOptional;
     private final Collection<PlatformTransactionManager> managers;
 
     private final NamedStatements inCallerTransaction;
@@ -73,7 +72,7 @@ public final class JdbcDatabase implements SqlDatabase, AutoCloseable {
     }
 
     JdbcDatabase(DataSource dataSource, boolean isGlobal, boolean isPrimary, Duration timeout) {
-        this(dataSource, isGlobal, isPrimary, false, List.of(), timeout);
+        this(dataSource, isGlobal, isPrimary, List.of(), timeout);
     }
 
     /** @param managers those of the application, which may choose a connection for each tenant */
@@ -81,13 +80,11 @@ public final class JdbcDatabase implements SqlDatabase, AutoCloseable {
             DataSource dataSource,
             boolean isGlobal,
             boolean isPrimary,
-            boolean isOutboxOptional,
             Collection<PlatformTransactionManager> managers,
             Duration timeout) {
         this.dataSource = dataSource;
         this.isGlobal = isGlobal;
         this.isPrimary = isPrimary;
-        this.isOutboxOptional = isOutboxOptional;
         this.managers = managers;
         this.inCallerTransaction = new NamedStatements(new JdbcSql(new JdbcTemplate(dataSource)));
         this.probe = new TransactionProbe(dataSource);
@@ -115,11 +112,6 @@ public final class JdbcDatabase implements SqlDatabase, AutoCloseable {
     @Override
     public boolean isPrimary() {
         return isPrimary;
-    }
-
-    @Override
-    public boolean isOutboxOptional() {
-        return isOutboxOptional;
     }
 
     @Override

@@ -25,16 +25,9 @@ public record JdbcDatabases(List<JdbcDatabase> all) implements AutoCloseable {
      * @param primary the only or the primary one; null if there are several and none is primary
      * @param isGlobal whether every transaction includes the primary one, as with JTA
      * @param managers the others are those of transaction managers. A read replica or a tenant's database has none
-     * @param injectable those of them that are candidates for injection. The databases of the rest need no outbox, so that
-     *     applications that were written when they could not have one keep working
      */
     public static JdbcDatabases of(
-            @Nullable DataSource primary,
-            boolean isGlobal,
-            Collection<PlatformTransactionManager> managers,
-            Collection<PlatformTransactionManager> injectable) {
-        List<DataSource> required =
-                injectable.stream().flatMap(JdbcDatabases::dataSource).toList();
+            @Nullable DataSource primary, boolean isGlobal, Collection<PlatformTransactionManager> managers) {
         Set<DataSource> others = new LinkedHashSet<>();
         managers.stream().flatMap(JdbcDatabases::dataSource).forEach(others::add);
         // A transaction manager works on the target of this proxy.
@@ -45,16 +38,11 @@ public record JdbcDatabases(List<JdbcDatabase> all) implements AutoCloseable {
         }
         return new JdbcDatabases(Stream.concat(
                         Stream.ofNullable(main)
-                                .map(dataSource -> new JdbcDatabase(
-                                        dataSource, isGlobal, true, false, managers, SqlDatabase.TIMEOUT)),
+                                .map(dataSource ->
+                                        new JdbcDatabase(dataSource, isGlobal, true, managers, SqlDatabase.TIMEOUT)),
                         others.stream()
-                                .map(dataSource -> new JdbcDatabase(
-                                        dataSource,
-                                        false,
-                                        false,
-                                        !required.contains(dataSource),
-                                        managers,
-                                        SqlDatabase.TIMEOUT)))
+                                .map(dataSource ->
+                                        new JdbcDatabase(dataSource, false, false, managers, SqlDatabase.TIMEOUT)))
                 .toList());
     }
 

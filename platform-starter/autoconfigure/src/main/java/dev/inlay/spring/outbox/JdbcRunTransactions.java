@@ -6,22 +6,25 @@ import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.Objects;
 import java.util.Set;
-import java.util.concurrent.ConcurrentHashMap;
 import javax.sql.DataSource;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.LoggerFactory;
 import org.springframework.dao.DataAccessException;
+import org.springframework.jdbc.UncategorizedSQLException;
 import org.springframework.jdbc.core.JdbcTemplate;
 import org.springframework.jdbc.datasource.ConnectionHolder;
 import org.springframework.transaction.TransactionExecution;
 import org.springframework.transaction.TransactionStatus;
 import org.springframework.transaction.support.TransactionSynchronizationManager;
+import org.springframework.util.ClassUtils;
 
 /** What a run does with the connection of the thread's transaction. Apart, because {@code spring-jdbc} is optional. */
 final class JdbcRunTransactions {
 
-    /** PostgreSQL's state for a statement in a transaction that an earlier error has aborted. */
-    private static final String ABORTED = "25P02";
+    /** Null without PostgreSQL's driver. */
+    private static final @Nullable Class<?> POSTGRES_CONNECTION =
+            ClassUtils.isPresent("org.postgresql.core.BaseConnection", null)
+                    ? ClassUtils.resolveClassName("org.postgresql.core.BaseConnection", null)
+                    : null;
 
     /** MySQL's codes for a missing right on a table or a column, and for a read-only transaction. They undo only the statement. */
     private static final Set<Integer> REFUSED = Set.of(1142, 1143, 1792);
@@ -29,7 +32,6 @@ final class JdbcRunTransactions {
     private final DataSource source;
     private final @Nullable Object entityManagerFactory;
     private final JdbcCaller caller;
-    private final Set<String> aborted = ConcurrentHashMap.newKeySet();
 
     /** @param entityManagerFactory null without JPA */
     JdbcRunTransactions(DataSource source, @Nullable Object entityManagerFactory) {
@@ -69,24 +71,32 @@ final class JdbcRunTransactions {
         try {
             return BlockingCalls.await(claim.completeIn(caller), "a commit", "R2DBC");
         } catch (DataAccessException e) {
-            SQLException cause = e.getCause() instanceof SQLException sql ? sql : null;
-            if (cause != null && ABORTED.equals(cause.getSQLState())) {
-                warnOfAbort(String.valueOf(transaction.getTransactionName()));
-                return null;
-            } else if (cause != null && REFUSED.contains(cause.getErrorCode())) {
+            if (e.getCause() instanceof SQLException cause && REFUSED.contains(cause.getErrorCode())) {
                 return null;
             }
             throw e;
         }
     }
 
-    /** The method may be content that nothing commits, as after a duplicate key. */
-    private void warnOfAbort(String method) {
-        if (aborted.add(method)) {
-            LoggerFactory.getLogger(JdbcRunTransactions.class)
-                    .warn(
-                            "A run of {} has succeeded, but none of its changes are committed: it has caught the failure of a statement, after which PostgreSQL rolls the transaction back (cure: let the exception pass, or run that statement with Propagation.NESTED)",
-                            method);
+    /** PostgreSQL turns the commit of an aborted transaction into a rollback, without an error. Asking the driver costs no round trip. */
+    void checkNotAborted(String method) {
+        if (POSTGRES_CONNECTION == null
+                || !(TransactionSynchronizationManager.getResource(source) instanceof ConnectionHolder holder)) {
+            return;
+        }
+        try {
+            Connection connection = holder.getConnection();
+            if (connection.isWrapperFor(POSTGRES_CONNECTION)
+                    && "FAILED"
+                            .equals(String.valueOf(ConnectionPools.property(
+                                    connection.unwrap(POSTGRES_CONNECTION), "transactionState")))) {
+                throw new IllegalStateException(
+                        method + " has returned, but none of its changes are committed: it has caught the failure"
+                                + " of a statement, after which PostgreSQL rolls the transaction back (cure: let the exception pass, avoid it as with"
+                                + " ON CONFLICT DO NOTHING, or run that statement with Propagation.NESTED)");
+            }
+        } catch (SQLException e) {
+            throw new UncategorizedSQLException("the check before a commit", null, e);
         }
     }
 

@@ -62,9 +62,9 @@ final class JobChangeOrder {
     }
 
     /** Ignores events that are no changes of jobs. */
-    void remember(PublishRequest stored) {
-        if (stored.pubsub().equals(JobChanges.DESTINATION)) {
-            recentTopics.add(stored.topic());
+    void remember(String pubsub, String topic) {
+        if (pubsub.equals(JobChanges.DESTINATION)) {
+            recentTopics.add(topic);
             recentTopics.add(SOME_JOB);
         }
     }
@@ -145,7 +145,7 @@ final class JobChangeOrder {
                         .scheduler(time.scheduler())
                         .filter(error -> !isStopping && !isPermanent(error)))
                 .doOnSuccess(done -> {
-                    remember(change);
+                    remember(change.pubsub(), change.topic());
                     wakeRelay.run();
                 });
         return Mono.defer(() -> {

@@ -1,10 +1,7 @@
 package dev.inlay.spring.outbox;
 
-import dev.inlay.InlayRuntime;
 import dev.inlay.annotation.InternalApi;
 import dev.inlay.internal.failure.UnfitConnectionException;
-import dev.inlay.job.JobClient;
-import dev.inlay.job.internal.JobChanges;
 import dev.inlay.job.internal.JobOutbox;
 import dev.inlay.pubsub.EventPreparation;
 import dev.inlay.pubsub.PublishClient;
@@ -20,13 +17,10 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 import org.springframework.transaction.support.TransactionSynchronizationManager;
 import reactor.core.publisher.Flux;
 import reactor.core.publisher.Mono;
@@ -39,13 +33,10 @@ import reactor.core.scheduler.Schedulers;
 @InternalApi
 public final class Outbox implements DatabaseService {
 
-    private static final Logger LOG = LoggerFactory.getLogger(Outbox.class);
-
     private final List<OutboxRelay> relays;
     private final EventPreparation events;
     private final RawPublishClient broker;
     private final TimeSource time;
-    private final AtomicBoolean hasWarned = new AtomicBoolean();
 
     /** @param databases those that the application has transactions in */
     public Outbox(
@@ -81,11 +72,10 @@ public final class Outbox implements DatabaseService {
     }
 
     private PublishClient client(Function<PublishRequest, Mono<Void>> publisher) {
-        return new Client(this, events.withPublisher(publisher), events.withPublisher(broker::publish));
+        return new Client(this, events.withPublisher(publisher));
     }
 
-    private record Client(Outbox outbox, PublishClient transactional, PublishClient immediate)
-            implements PublishClient {
+    private record Client(Outbox outbox, PublishClient values) implements PublishClient {
 
         @Override
         public PublishClient withConnection(Connection connection) {
@@ -95,7 +85,7 @@ public final class Outbox implements DatabaseService {
 
         @Override
         public Mono<Void> publish(String pubsub, String topic, @Nullable Object event, PublishOptions options) {
-            return (options.isImmediate() ? immediate : transactional).publish(pubsub, topic, event, options);
+            return values.publish(pubsub, topic, event, options);
         }
     }
 
@@ -103,31 +93,12 @@ public final class Outbox implements DatabaseService {
     private Mono<Void> publish(PublishRequest event) {
         return ofTransaction()
                 .map(relay -> events.prepare(event).flatMap(relay::store))
-                .defaultIfEmpty(Mono.defer(() -> publishAtOnce(event)))
+                .defaultIfEmpty(NoOutbox.UNKNOWN_DATABASE.publish(event, events, broker))
                 .flatMap(publication -> publication);
     }
 
-    /** The client for the application's jobs, which takes part in transactions. */
-    public JobClient jobClient(InlayRuntime runtime) {
-        return jobClient(runtime, relay -> Mono.just(true));
-    }
-
-    /** For an application that has not asked for the outbox itself, and whose migrations may therefore lack the table. */
-    JobClient jobClientWithOptionalTable(InlayRuntime runtime) {
-        EarlyJobWarning warning = new EarlyJobWarning(
-                "the database has no table for the outbox",
-                "add the tables of the outbox to a migration, or set inlay.outbox.create-tables=true");
-        return jobClient(
-                runtime,
-                relay -> relay.mayHaveTable().doOnNext(hasTable -> {
-                    if (!hasTable) {
-                        warning.log();
-                    }
-                }));
-    }
-
-    private JobClient jobClient(InlayRuntime runtime, Function<OutboxRelay, Mono<Boolean>> isUsable) {
-        return runtime.client(JobChanges.class).client(new JobOutbox() {
+    JobOutbox ofJobs() {
+        return new JobOutbox() {
             @Override
             public Mono<Boolean> offer(String topic, Supplier<PublishRequest> change) {
                 return offer(topic, change, Mono.empty());
@@ -136,11 +107,11 @@ public final class Outbox implements DatabaseService {
             @Override
             public Mono<Boolean> offer(String topic, Supplier<PublishRequest> change, Mono<?> read) {
                 return ofTransaction()
-                        .flatMap(relay -> isUsable.apply(relay)
-                                .flatMap(usable -> usable
-                                        ? relay.store(JobChangeGroups.orderedByJob(change.get()))
-                                                .thenReturn(true)
-                                        : Mono.just(false)))
+                        .flatMap(relay -> relay.prepareEarlyUse()
+                                .then(Mono.defer(() -> relay.store(JobChangeGroups.orderedByJob(change.get()))))
+                                .thenReturn(true))
+                        .switchIfEmpty(
+                                NoOutbox.UNKNOWN_DATABASE.offer(topic, change).filter(isInTurn -> isInTurn))
                         .switchIfEmpty(Mono.defer(() -> offerWithoutTransaction(
                                 topic, Mono.fromSupplier(change).flatMap(read::thenReturn))));
             }
@@ -153,11 +124,10 @@ public final class Outbox implements DatabaseService {
                                         .flatMapIterable(all -> all)
                                 : read);
             }
-        });
+        };
     }
 
     private Mono<Boolean> offerWithoutTransaction(String topic, Mono<PublishRequest> change) {
-        warnIfInOtherTransaction("A job was changed", "change it");
         // With open-in-view, the bound EntityManager keeps its connection after the transaction.
         boolean holdsConnection = TransactionSynchronizationManager.isActualTransactionActive()
                 || !TransactionSynchronizationManager.getResourceMap().isEmpty();
@@ -193,26 +163,19 @@ public final class Outbox implements DatabaseService {
                                         : check)
                                 .then(Mono.defer(() -> relay.store(event.get())))
                                 .thenReturn(true))
-                        .switchIfEmpty(Mono.fromSupplier(() -> {
-                            warnIfInOtherTransaction("A workflow was started or signalled", "call it");
-                            return false;
-                        }));
+                        .switchIfEmpty(NoOutbox.UNKNOWN_DATABASE.offer(event, check));
             }
 
             @Override
             public Mono<Void> rememberStart(String instanceId, byte[] start) {
-                return ofTransaction()
-                        .flatMap(relay -> relay.database() instanceof JdbcDatabase
-                                ? Mono.fromRunnable(() -> TransactionStarts.remember(instanceId, start))
-                                : ReactiveTransactionStarts.remember(instanceId, start));
+                return TransactionStarts.ofCaller()
+                        .doOnNext(starts -> starts.remember(instanceId, start))
+                        .then();
             }
 
             @Override
             public Mono<byte[]> rememberedStart(String instanceId) {
-                return ofTransaction()
-                        .flatMap(relay -> relay.database() instanceof JdbcDatabase
-                                ? Mono.justOrEmpty(TransactionStarts.find(instanceId))
-                                : ReactiveTransactionStarts.find(instanceId));
+                return TransactionStarts.ofCaller().mapNotNull(starts -> starts.find(instanceId));
             }
 
             @Override
@@ -256,33 +219,7 @@ public final class Outbox implements DatabaseService {
     }
 
     private Mono<OutboxRelay> ofManagedTransaction() {
-        return CallerTransaction.choose(relays, OutboxRelay::database, OutboxRelay::isTableMissing)
-                .filter(relay -> {
-                    boolean isBypassed =
-                            relay.isTableMissing() && relay.database().isOutboxOptional();
-                    if (isBypassed && !hasWarned.getAndSet(true)) {
-                        LOG.warn(
-                                "Events and changes of jobs do not wait for the commit of a database that has no outbox. A"
-                                        + " rollback does not take them back (cure: inlay.outbox.create-tables=true)");
-                    }
-                    return !isBypassed;
-                });
-    }
-
-    private Mono<Void> publishAtOnce(PublishRequest event) {
-        warnIfInOtherTransaction("An event for '" + event.pubsub() + "' was published", "publish");
-        return broker.publish(event);
-    }
-
-    private void warnIfInOtherTransaction(String what, String cure) {
-        if (ThreadTransaction.isWritable() && !hasWarned.getAndSet(true)) {
-            LOG.warn(
-                    "{} before the end of its transaction, which does not use a database with an"
-                            + " outbox. A rollback does not take it back (cure: {} after the commit, or make the"
-                            + " transaction manager of the database a bean)",
-                    what,
-                    cure);
-        }
+        return CallerTransaction.choose(relays, OutboxRelay::database, OutboxRelay::isTableMissing);
     }
 
     /** The events that have not been published yet, as of a few seconds ago. */

@@ -114,21 +114,17 @@ final class OutboxRelay {
     }
 
     /**
-     * False if the table is missing. A bean may ask while it is initialized, before the start has created the table or looked for
-     * it, so this does that if necessary. Stays on the thread of a JDBC transaction.
+     * Creates the table for a bean that uses it while it is initialized, before the start. A failure shows when the caller stores. Stays
+     * on the thread of a JDBC transaction.
      */
-    Mono<Boolean> mayHaveTable() {
-        if (state != TableState.UNKNOWN) {
-            return Mono.just(!isTableMissing());
-        }
-        if (database instanceof JdbcDatabase jdbc && ConnectionPools.sizeOf(jdbc.dataSource()) == 1) {
-            // The check would wait for the connection that the caller holds.
-            return table.mayExistForCaller();
+    Mono<Void> prepareEarlyUse() {
+        // With one connection, the check would wait for the one that the caller holds.
+        if (state != TableState.UNKNOWN
+                || (database instanceof JdbcDatabase jdbc && ConnectionPools.sizeOf(jdbc.dataSource()) == 1)) {
+            return Mono.empty();
         }
         // Detached from the caller, whose reactive transaction a failed statement would end.
-        Mono<Boolean> check = SideCalls.detached(this::checkTable)
-                .thenReturn(true)
-                .onErrorResume(error -> Mono.just(!(error instanceof MissingTableException)));
+        Mono<Void> check = SideCalls.detached(this::checkTable).onErrorComplete();
         return database instanceof JdbcDatabase ? SideCalls.onCallerThread(check, "a change of a job") : check;
     }
 
@@ -144,17 +140,13 @@ final class OutboxRelay {
                     .findFirst()
                     .orElse(null);
         }
-        if (!needsTable()) {
+        if (!database.isPrimary()) {
             return null;
         }
         return now == TableState.MISSING
                 ? "the table " + table.name()
                         + " was missing at the start, so events cannot be published in transactions" + CURE
                 : "the database has not responded yet";
-    }
-
-    private boolean needsTable() {
-        return database.isPrimary() && !database.isOutboxOptional();
     }
 
     /** Stores a prepared event in the caller's transaction, and publishes it after the commit. */
@@ -171,9 +163,14 @@ final class OutboxRelay {
     }
 
     private Mono<Void> storeInTable(PublishRequest event) {
+        // The action must not keep the event, or a transaction would hold all of its payloads in memory.
+        String pubsub = event.pubsub();
+        String topic = event.topic();
+        String workflow = workflowOf(event);
         // Also before the commit, because the application's own afterCommit may come first.
-        jobs.remember(event);
-        return route.store(List.of(event)).then(Mono.defer(() -> database.afterCommit(() -> committed(event))));
+        jobs.remember(pubsub, topic);
+        return route.store(List.of(event))
+                .then(Mono.defer(() -> database.afterCommit(() -> committed(pubsub, topic, workflow))));
     }
 
     /** Stores events for one component in the caller's transaction, and returns what must run after the commit. */
@@ -244,14 +241,13 @@ final class OutboxRelay {
         return database instanceof JdbcDatabase jdbc && jdbc.hasSpareConnections();
     }
 
-    private void committed(PublishRequest event) {
+    private void committed(String pubsub, String topic, @Nullable String workflow) {
         state = TableState.READY;
-        jobs.remember(event);
-        String workflow = workflowOf(event);
+        jobs.remember(pubsub, topic);
         if (workflow != null) {
-            workflows.committed(workflow, components.of(event.pubsub()).endOfNextRound());
+            workflows.committed(workflow, components.of(pubsub).endOfNextRound());
         }
-        components.wake(event.pubsub());
+        components.wake(pubsub);
     }
 
     private static @Nullable String workflowOf(PublishRequest event) {
@@ -312,7 +308,7 @@ final class OutboxRelay {
 
     /** A migration or an administrator may create the table after the start. */
     private Mono<Void> findTable() {
-        return Mono.defer(() -> state == TableState.MISSING && needsTable() ? table.exists() : Mono.just(false))
+        return Mono.defer(() -> state == TableState.MISSING && database.isPrimary() ? table.exists() : Mono.just(false))
                 .flatMap(exists -> exists ? checkTable() : Mono.<Void>empty())
                 .doOnError(error -> LOG.debug("The table {} cannot be used yet", table.name(), error))
                 .onErrorComplete();

@@ -206,6 +206,6 @@ final class OutboxRoute {
                         + " without a tenant"
                         + " (cure: with a schema for each tenant, name one table for all, as inlay.outbox.table=public.inlay_outbox;"
                         + " with a database for each tenant, declare a transaction manager bean for each of them;"
-                        + " or make the call after the commit, or for an event or a job with immediately())");
+                        + " or make the call after the commit, or with immediately())");
     }
 }

@@ -136,23 +136,11 @@ final class OutboxTable {
         return schema.exists();
     }
 
-    /** Whether some schema has the table. Asks only the catalog, because a failed statement would end the caller's transaction. */
-    Mono<Boolean> mayExistForCaller() {
-        return CallerTransaction.query(
-                        database,
-                        ApplicationMigrationTarget.IN_ANY_SCHEMA,
-                        ApplicationMigrationTarget.nameOf(name),
-                        row -> true)
-                .map(rows -> !rows.isEmpty());
-    }
-
-    /** Whether the table exists and has events for one of the components, rejected or not. */
-    Mono<Boolean> existsWith(String... pubsubs) {
+    /** Whether the table exists and has events for the component, rejected or not. */
+    Mono<Boolean> existsWith(String pubsub) {
         return schema.isSupported()
                 .flatMap(isSupported -> isSupported ? exists() : Mono.just(false))
-                .flatMap(exists -> exists
-                        ? Flux.fromArray(pubsubs).concatMap(this::hasEvents).reduce(false, Boolean::logicalOr)
-                        : Mono.just(false));
+                .flatMap(exists -> exists ? hasEvents(pubsub) : Mono.just(false));
     }
 
     /** Adds an event in the caller's transaction. */

@@ -62,12 +62,6 @@ public final class R2dbcDatabase implements SqlDatabase {
         return isPrimary;
     }
 
-    /** Applications that were written when only the primary one could have an outbox must keep working. */
-    @Override
-    public boolean isOutboxOptional() {
-        return !isPrimary;
-    }
-
     @Override
     public Mono<String> product() {
         return Mono.fromSupplier(() -> connections.getMetadata().getName());
@@ -112,10 +106,14 @@ public final class R2dbcDatabase implements SqlDatabase {
 
     @Override
     public Mono<Long> updateInTransaction(String statement, Map<String, ?> values) {
-        return inContext.update(statement, values).onErrorResume(R2dbcDatabase::isConflict, conflict -> inContext
-                .update(LostTransactions.REFUSE_WRITES, Map.of())
-                .onErrorComplete()
-                .then(Mono.error(conflict)));
+        return inContext
+                .update(statement, values)
+                .onErrorResume(
+                        R2dbcDatabase::isConflict,
+                        conflict -> inContext
+                                .update(LostTransactions.REFUSE_WRITES, Map.of())
+                                .onErrorComplete()
+                                .then(Mono.error(conflict)));
     }
 
     private static boolean isConflict(Throwable error) {

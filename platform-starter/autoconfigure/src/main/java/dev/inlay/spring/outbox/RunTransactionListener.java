@@ -15,12 +15,13 @@ import org.springframework.beans.factory.config.BeanPostProcessor;
 import org.springframework.core.PriorityOrdered;
 import org.springframework.transaction.TransactionExecution;
 import org.springframework.transaction.TransactionExecutionListener;
+import org.springframework.transaction.interceptor.TransactionAspectSupport;
 import org.springframework.transaction.support.AbstractPlatformTransactionManager;
 
 /** Shows a {@link SupervisedRun} the transactions that begin anywhere below its method, and asks it before each commit. */
 record RunTransactionListener(@Nullable JdbcRunTransactions jdbc) implements TransactionExecutionListener {
 
-    /** Adds a listener to each transaction manager, also to a lazy one. */
+    /** Adds a listener to each transaction manager, also to a lazy one, and {@link AttemptRollback} to each transaction advice. */
     static final class Installer implements BeanPostProcessor, PriorityOrdered {
 
         @Override
@@ -33,6 +34,8 @@ record RunTransactionListener(@Nullable JdbcRunTransactions jdbc) implements Tra
                                         ? new JdbcRunTransactions(
                                                 source, ConnectionPools.property(manager, "entityManagerFactory"))
                                         : null));
+            } else if (bean instanceof TransactionAspectSupport advice) {
+                AttemptRollback.addTo(advice);
             }
             return bean;
         }
@@ -72,6 +75,9 @@ record RunTransactionListener(@Nullable JdbcRunTransactions jdbc) implements Tra
         SupervisedRun run = Objects.requireNonNull(SupervisedRun.current());
         run.transactions().checkCommit(open);
         if (!transaction.isReadOnly()) {
+            if (open.isOwn() && jdbc != null) {
+                jdbc.checkNotAborted(run.name());
+            }
             try {
                 useClaim(ActiveRun.currentClaim(), open, transaction);
             } catch (RunAbortedException lost) {
@@ -102,6 +108,9 @@ record RunTransactionListener(@Nullable JdbcRunTransactions jdbc) implements Tra
         RunTransactions.Open open = find(transaction);
         if (open != null) {
             open.setCancellation(null);
+            if (!transaction.isReadOnly()) {
+                Objects.requireNonNull(SupervisedRun.current()).transactions().beforeRollback(open);
+            }
         }
     }
 

@@ -34,11 +34,6 @@ public interface SqlDatabase {
         return isInTransaction();
     }
 
-    /** Whether events are published at once in its transactions if it has no outbox. Otherwise they are refused. */
-    default boolean isOutboxOptional() {
-        return false;
-    }
-
     /** Changes rows in the caller's transaction. Returns their number. */
     Mono<Long> updateInTransaction(String statement, Map<String, ?> values);
 

@@ -13,22 +13,19 @@ import java.util.function.Supplier;
 import reactor.core.publisher.Mono;
 
 /** Makes background tasks part of the caller's transaction: in the table of jobs if that is in its database, else in the outbox. Thread-safe. */
-final class TaskTransactions implements TaskSink.Source, DatabaseService {
+final class TaskTransactions implements TaskSink.Source {
 
     /** Looked up late, because a transaction manager may depend on a bean that uses jobs. */
     private final Supplier<List<TaskDatabase>> databases;
 
     private final JobChanges changes;
     private final TaskOutbox outbox;
-    private final boolean hasJobsInTable;
 
-    TaskTransactions(
-            Supplier<List<SqlDatabase>> databases, JobChanges changes, TaskOutbox outbox, boolean hasJobsInTable) {
+    TaskTransactions(Supplier<List<SqlDatabase>> databases, JobChanges changes, TaskOutbox outbox) {
         this.databases = new LateLookup<>(
                 () -> databases.get().stream().map(TaskTransactions::forTasks).toList());
         this.changes = changes;
         this.outbox = outbox;
-        this.hasJobsInTable = hasJobsInTable;
     }
 
     private static TaskDatabase forTasks(SqlDatabase database) {
@@ -41,14 +38,10 @@ final class TaskTransactions implements TaskSink.Source, DatabaseService {
     public Mono<TaskSink> current() {
         return CallerTransaction.choose(databases.get(), TaskDatabase::database, database -> false)
                 .<TaskSink>map(Sink::new)
-                .switchIfEmpty(
-                        Mono.defer(CallerTransaction::isInAny)
-                                .filter(isOpen -> isOpen)
-                                .flatMap(
-                                        isOpen -> Mono.error(
-                                                TaskOutbox.refusal(
-                                                        "the transaction is not one of a SQL database",
-                                                        "use a transaction manager that is a bean and has a DataSource or a ConnectionFactory"))));
+                .switchIfEmpty(Mono.defer(CallerTransaction::isInAny)
+                        .filter(isOpen -> isOpen)
+                        .flatMap(isOpen -> Mono.error(TaskOutbox.refusal(
+                                NoOutbox.UNKNOWN_DATABASE.cause(), NoOutbox.UNKNOWN_DATABASE.cure()))));
     }
 
     @Override
@@ -84,20 +77,5 @@ final class TaskTransactions implements TaskSink.Source, DatabaseService {
         public boolean staysOnThread() {
             return caller.database() instanceof JdbcDatabase;
         }
-    }
-
-    /** The first tasks may come from an event loop, or from transactions that leave no connection to create the tables with. */
-    @Override
-    public Mono<Void> start() {
-        return Mono.fromRunnable(() -> {
-            if (changes.expectsTasks() && !databases.get().isEmpty() && !hasJobsInTable) {
-                outbox.prepare();
-            }
-        });
-    }
-
-    @Override
-    public Mono<Void> stop() {
-        return Mono.empty();
     }
 }

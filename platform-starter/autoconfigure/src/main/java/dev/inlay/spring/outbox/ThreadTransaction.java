@@ -30,6 +30,7 @@ final class ThreadTransaction implements TransactionSynchronization, PriorityOrd
     private final @Nullable Object entityManagerHolder;
     private boolean isCompleting;
     private boolean isCommitted;
+    private boolean hasInboxRecord;
 
     private ThreadTransaction(
             @Nullable DataSource dataSource, @Nullable Object entityManagerFactory, boolean isGlobal) {
@@ -97,6 +98,14 @@ final class ThreadTransaction implements TransactionSynchronization, PriorityOrd
         return isCompleting
                 && entityManagerHolder != null
                 && Boolean.FALSE.equals(EntityManagers.property(entityManagerHolder, "transaction.active"));
+    }
+
+    void noteInboxRecord() {
+        hasInboxRecord = true;
+    }
+
+    boolean hasInboxRecord() {
+        return hasInboxRecord;
     }
 
     boolean isGlobal() {

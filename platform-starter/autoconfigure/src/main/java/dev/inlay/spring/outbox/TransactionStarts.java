@@ -1,58 +1,40 @@
 package dev.inlay.spring.outbox;
 
-import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.IdentityHashMap;
-import java.util.List;
+import java.util.LinkedHashMap;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
-import org.springframework.transaction.support.TransactionSynchronization;
-import org.springframework.transaction.support.TransactionSynchronizationManager;
+import reactor.core.publisher.Mono;
 
-/** The starts of workflows that the thread's transaction remembers for its later signals. */
-final class TransactionStarts implements TransactionSynchronization {
+/** The starts of workflows that a transaction remembers for its later signals. Thread-safe. */
+final class TransactionStarts implements TransactionParticipant {
 
-    private final Map<String, byte[]> starts = new HashMap<>();
-    private final List<String> ids = new ArrayList<>();
+    private final LinkedHashMap<String, byte[]> starts = new LinkedHashMap<>();
     private final Map<Object, Integer> sizeAtSavepoint = new IdentityHashMap<>();
 
-    private TransactionStarts() {}
-
-    static void remember(String id, byte[] start) {
-        TransactionStarts current = current();
-        if (current == null) {
-            current = new TransactionStarts();
-            TransactionSynchronizationManager.registerSynchronization(current);
-        }
-        if (current.starts.putIfAbsent(id, start) == null) {
-            current.ids.add(id);
-        }
+    /** Empty outside a transaction. */
+    static Mono<TransactionStarts> ofCaller() {
+        return CallerTransaction.participant(TransactionStarts.class, TransactionStarts::new);
     }
 
-    static byte @Nullable [] find(String id) {
-        TransactionStarts current = current();
-        return current == null ? null : current.starts.get(id);
+    synchronized void remember(String id, byte[] start) {
+        starts.putIfAbsent(id, start);
     }
 
-    private static @Nullable TransactionStarts current() {
-        for (TransactionSynchronization each : TransactionSynchronizationManager.getSynchronizations()) {
-            if (each instanceof TransactionStarts registered) {
-                return registered;
-            }
-        }
-        return null;
+    synchronized byte @Nullable [] find(String id) {
+        return starts.get(id);
     }
 
     @Override
-    public void savepoint(Object savepoint) {
-        sizeAtSavepoint.put(savepoint, ids.size());
+    public synchronized void savepoint(Object savepoint) {
+        sizeAtSavepoint.put(savepoint, starts.size());
     }
 
     /** An unknown savepoint is older than the first start. */
     @Override
-    public void savepointRollback(Object savepoint) {
-        while (ids.size() > sizeAtSavepoint.getOrDefault(savepoint, 0)) {
-            starts.remove(ids.remove(ids.size() - 1));
+    public synchronized void savepointRollback(Object savepoint) {
+        while (starts.size() > sizeAtSavepoint.getOrDefault(savepoint, 0)) {
+            starts.pollLastEntry();
         }
     }
 }

@@ -196,13 +196,6 @@ public final class JobRegistry {
         return method != null && method.definition().isDurable() ? new Handler(method, null) : null;
     }
 
-    /** Whether a durable method has no schedule. */
-    public boolean hasMethodForTasks() {
-        return methods.values().stream()
-                .map(MethodRunner::definition)
-                .anyMatch(method -> method.isDurable() && method.jobs().isEmpty());
-    }
-
     public String methodNameOf(String job) {
         Handler handler = handlerOf(job);
         MethodRunner method = handler == null ? null : handler.method();

@@ -31,8 +31,8 @@ public class Chores {
     }
 
     @Durable(attempts = 2, backoff = "10ms")
-    @Transactional(rollbackFor = Exception.class)
-    public void rollingBack(String id) throws Exception {
+    @Transactional(noRollbackFor = Exception.class)
+    public void neverRollingBack(String id) throws Exception {
         Script.run(id);
     }
 

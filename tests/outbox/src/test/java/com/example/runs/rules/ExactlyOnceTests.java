@@ -138,15 +138,25 @@ class ExactlyOnceTests {
     }
 
     @Test
-    void aCheckedExceptionIsRetriedAlthoughSpringCommits() {
+    void aCheckedExceptionCommitsNothing() {
         assertThat(failingInRun(1, new IOException("no space")).complete(app, Chores::transactional))
-                .containsExactly(1, 2);
+                .containsExactly(2);
     }
 
     @Test
-    void aCheckedExceptionCommitsNothingWithRollbackFor() {
-        assertThat(failingInRun(1, new IOException("no space")).complete(app, Chores::rollingBack))
+    void anExceptionThatNoRollbackForListsCommitsNothing() {
+        assertThat(failingInRun(1, new IllegalStateException("declined")).complete(app, Chores::neverRollingBack))
                 .containsExactly(2);
+    }
+
+    @Test
+    void aDirectCallKeepsTheRulesOfSpring() {
+        Script script = failingInRun(1, new IOException("no space"));
+
+        assertThatThrownBy(() -> app.bean(Chores.class).transactional(script.id()))
+                .isInstanceOf(IOException.class);
+
+        assertThat(app.notes().runsOf(script.id())).containsExactly(1);
     }
 
     @Test
@@ -345,13 +355,18 @@ class ExactlyOnceTests {
     }
 
     @Test
-    void aMethodThatCatchesAnErrorOfItsStatementSucceeds() {
-        Script script = Script.of((id, run) ->
-                assertThatThrownBy(() -> app.notes().query("SELECT 1 / 0")).isInstanceOf(DataAccessException.class));
+    void aMethodThatCatchesAnErrorOfItsStatementHasFailed() {
+        Script script = Script.of((id, run) -> {
+            app.notes().add(id, run);
+            if (run == 1) {
+                assertThatThrownBy(() -> app.notes().query("SELECT 1 / 0")).isInstanceOf(DataAccessException.class);
+            }
+        });
+        String task = script.enqueue(app, Chores::transactional);
 
-        script.complete(app, Chores::transactional);
-
-        assertThat(script.runs()).hasValue(1);
+        assertThat(script.awaitEnd(app, task)).containsExactly(2);
+        eventually(() ->
+                assertThat(app.jobs().failedRuns(task, 9).toString()).contains("none of its changes are committed"));
     }
 
     @Test

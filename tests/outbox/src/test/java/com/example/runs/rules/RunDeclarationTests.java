@@ -156,8 +156,8 @@ class RunDeclarationTests {
                 awaitUninterrupted(end);
             }
         }));
-        inTwoTransactions.complete(app, Chores::rollingBack);
-        List<String> tasks = Stream.generate(() -> inTwoTransactions.enqueue(app, Chores::rollingBack))
+        inTwoTransactions.complete(app, Chores::neverRollingBack);
+        List<String> tasks = Stream.generate(() -> inTwoTransactions.enqueue(app, Chores::neverRollingBack))
                 .limit(30)
                 .toList();
         try {

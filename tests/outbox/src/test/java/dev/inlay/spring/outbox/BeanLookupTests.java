@@ -3,9 +3,7 @@ package dev.inlay.spring.outbox;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.inlay.spring.internal.LateLookup;
-import dev.inlay.time.TimeSource;
 import java.time.Duration;
-import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
@@ -14,24 +12,6 @@ import org.junit.jupiter.api.Test;
 class BeanLookupTests {
 
     private static final Duration LIMIT = Duration.ofSeconds(30);
-
-    @Test
-    void the_watcher_finds_the_databases_on_the_thread_that_starts_it() {
-        CompletableFuture<Thread> first = new CompletableFuture<>();
-        StoredJobWatcher watcher = new StoredJobWatcher(
-                () -> {
-                    first.complete(Thread.currentThread());
-                    return List.of();
-                },
-                new OutboxSettings("shop", "inlay_outbox", any -> false, LIMIT, any -> false),
-                () -> false,
-                () -> {},
-                TimeSource.system());
-
-        watcher.start().then(watcher.stop()).block(LIMIT);
-
-        assertThat(first).isCompletedWithValue(Thread.currentThread());
-    }
 
     @Test
     void a_lookup_that_is_blocked_holds_up_no_other_and_both_get_the_same_result() {

@@ -1,7 +1,6 @@
 package dev.inlay.spring.outbox;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.catchThrowable;
 import static org.awaitility.Awaitility.await;
@@ -32,14 +31,11 @@ import java.util.UUID;
 import java.util.stream.IntStream;
 import javax.sql.DataSource;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.springframework.boot.autoconfigure.AutoConfigurations;
 import org.springframework.boot.test.context.runner.ApplicationContextRunner;
-import org.springframework.boot.test.system.CapturedOutput;
-import org.springframework.boot.test.system.OutputCaptureExtension;
 import org.springframework.context.ApplicationContext;
 import org.springframework.context.annotation.Lazy;
 import org.springframework.jdbc.core.JdbcTemplate;
@@ -53,7 +49,6 @@ import org.springframework.transaction.support.TransactionTemplate;
 import reactor.core.publisher.Flux;
 
 /** Jobs in transactions with the default settings and with others. The contexts have only the runtime and a database. */
-@ExtendWith(OutputCaptureExtension.class)
 class JobDefaultsTests {
 
     private static final Duration LIMIT = Duration.ofSeconds(30);
@@ -124,13 +119,6 @@ class JobDefaultsTests {
         await().atMost(LIMIT).untilAsserted(() -> assertThat(names(context)).containsExactlyInAnyOrder(names));
     }
 
-    private static List<String> warnings(CapturedOutput log) {
-        return log.getAll()
-                .lines()
-                .filter(line -> line.matches(".*WARN.*inlay.outbox.jobs.*"))
-                .toList();
-    }
-
     private List<String> tables() {
         return sql.queryForList(
                 "SELECT TABLE_NAME FROM INFORMATION_SCHEMA.TABLES WHERE TABLE_NAME LIKE 'INLAY%'", String.class);
@@ -172,32 +160,22 @@ class JobDefaultsTests {
     }
 
     @Test
-    void with_the_outbox_disabled_a_reactive_transaction_is_warned(CapturedOutput log) {
+    void with_the_outbox_disabled_a_reactive_transaction_cannot_change_jobs() {
         ConnectionFactory connections = ConnectionFactories.get("r2dbc:h2:mem:///" + UUID.randomUUID());
         application("inlay.outbox.enabled=false")
                 .withBean(ConnectionFactory.class, () -> connections)
                 .run(context -> {
-                    TransactionalOperator.create(new R2dbcTransactionManager(connections))
-                            .transactional(context.getBean(JobClient.class).schedule("reactive", LATER))
-                            .block(LIMIT);
-
-                    assertThat(names(context)).containsExactly("reactive");
-                    assertThat(warnings(log)).hasSize(1);
+                    assertThatThrownBy(() -> TransactionalOperator.create(new R2dbcTransactionManager(connections))
+                                    .transactional(
+                                            context.getBean(JobClient.class).schedule("reactive", LATER))
+                                    .block(LIMIT))
+                            .hasMessageContainingAll("inlay.outbox.enabled=true", "JobClient.immediately()");
+                    assertThat(names(context)).isEmpty();
                 });
     }
 
     @Test
-    void an_application_that_keeps_jobs_out_of_transactions_is_not_warned(CapturedOutput log) {
-        withJdbc("inlay.outbox.jobs=false").run(context -> {
-            rollBack(() -> jobs(context).schedule("rolled back", LATER));
-
-            assertThat(names(context)).containsExactly("rolled back");
-            assertThat(warnings(log)).isEmpty();
-        });
-    }
-
-    @Test
-    void jobs_are_part_of_transactions_even_while_beans_are_created(CapturedOutput log) {
+    void jobs_are_part_of_transactions_even_while_beans_are_created() {
         withJdbc().withBean(EarlyUser.class).run(context -> {
             assertImmediateWhereNoCommitIsAwaited(context);
             rollBack(() -> jobs(context).schedule("rolled back", LATER));
@@ -207,7 +185,6 @@ class JobDefaultsTests {
             });
 
             awaitJobs(context, "early", "committed");
-            assertThat(warnings(log)).isEmpty();
         });
     }
 
@@ -233,30 +210,24 @@ class JobDefaultsTests {
         });
     }
 
-    @Test
-    void jobs_are_scheduled_with_the_outbox_disabled_and_the_log_says_that_they_do_not_wait(CapturedOutput log) {
-        withJdbc("inlay.outbox.enabled=false").withBean(EarlyUser.class).run(context -> {
-            assertThat(names(context)).containsExactly("early");
-            assertThat(warnings(log)).singleElement().asString().contains("inlay.outbox.enabled=true");
-        });
-    }
+    @ParameterizedTest
+    @ValueSource(strings = {"inlay.outbox.enabled", "inlay.outbox.create-tables"})
+    void a_change_that_cannot_wait_for_the_commit_is_refused_with_the_cure(String property) {
+        withJdbc(property + "=false").run(context -> {
+            jobs(context).schedule("kept", LATER);
 
-    @Test
-    void missing_tables_are_a_warning_unless_the_application_has_asked_for_the_outbox(CapturedOutput log) {
-        withJdbc(NO_TABLES).withBean(EarlyUser.class).run(context -> {
-            commit(() -> jobs(context).schedule("late", LATER));
-
-            assertThat(names(context)).containsExactlyInAnyOrder("early", "late");
-            assertThat(warnings(log)).singleElement().asString().contains("inlay.outbox.create-tables=true");
+            assertThatThrownBy(() -> commit(() -> jobs(context).schedule("refused", LATER)))
+                    .hasMessageContaining(property + "=true");
+            assertThatThrownBy(() -> commit(() -> jobs(context).delete("kept")))
+                    .hasMessageContaining(property + "=true");
+            assertImmediateWhereNoCommitIsAwaited(context);
+            assertThat(names(context)).containsExactly("kept");
         });
-        withJdbc(NO_TABLES, "inlay.outbox.jobs=true")
-                .run(context -> assertThatExceptionOfType(MissingTableException.class)
-                        .isThrownBy(() -> commit(() -> jobs(context).schedule("refused", LATER))));
     }
 
     @Test
     void the_statements_in_the_error_create_all_that_jobs_need() {
-        withJdbc(NO_TABLES, "inlay.outbox.jobs=true").run(context -> {
+        withJdbc(NO_TABLES).run(context -> {
             String error = catchThrowable(() -> commit(() -> jobs(context).schedule("refused", LATER)))
                     .getMessage();
             sql.execute(error.substring(error.indexOf("CREATE TABLE")));
@@ -389,44 +360,32 @@ class JobDefaultsTests {
         });
     }
 
-    /** Each instance has a scheduler of its own here, which shows who has applied a change. */
     @Test
-    void changes_that_are_left_in_the_outbox_are_applied_whatever_the_setting_for_jobs_is() {
-        withJdbc("inlay.outbox.jobs=false").withBean(LazyUser.class).run(beside -> {
-            withJdbc().run(crashing -> {
-                assertThat(tables()).as("tables before the first use of jobs").isEmpty();
-                BlockingJobClient jobs = jobs(crashing);
-                for (String name : List.of("beside", "1", "2")) {
-                    commit(() -> {
-                        jobs.schedule(name, LATER);
-                        // Hides the row from this instance, as if it had crashed after the commit.
-                        sql.update("UPDATE inlay_outbox SET app = ? WHERE app = 'shop'", name);
-                    });
-                }
+    void changes_that_are_left_in_the_outbox_are_applied_before_a_lazy_bean_uses_jobs() {
+        withJdbc().run(crashing -> {
+            assertThat(tables()).as("tables before the first use of jobs").isEmpty();
+            BlockingJobClient jobs = jobs(crashing);
+            commit(() -> {
+                jobs.schedule("left", LATER);
+                // Hides the row from this instance, as if it had crashed after the commit.
+                sql.update("UPDATE inlay_outbox SET app = 'hidden'");
             });
-            reveal("beside");
-            awaitJobs(beside, "beside");
         });
-        reveal("1");
-        withJdbc("inlay.outbox.jobs=false").withBean(LazyUser.class).run(next -> awaitJobs(next, "1"));
-        reveal("2");
-        withJdbc().withBean(LazyUser.class).run(next -> awaitJobs(next, "2"));
+        assertThat(sql.update("UPDATE inlay_outbox SET app = 'shop'")).isOne();
+
+        withJdbc().withBean(LazyUser.class).run(next -> awaitJobs(next, "left"));
+
         assertThat(sql.queryForList("SELECT id FROM inlay_outbox")).isEmpty();
     }
 
-    private void reveal(String name) {
-        assertThat(sql.update("UPDATE inlay_outbox SET app = 'shop' WHERE app = ?", name))
-                .isOne();
-    }
-
     @Test
-    void a_task_starts_the_outbox_whatever_the_settings_for_jobs_say() {
-        withTasks("inlay.outbox.jobs=false").withBean(EarlyUser.class).run(context -> {
+    void a_task_is_stored_in_the_outbox_without_a_cluster() {
+        withTasks().withBean(EarlyUser.class).run(context -> {
             assertThat(tables()).contains("INLAY_OUTBOX");
             rollBack(() -> {
                 enqueue(context);
                 assertThat(sql.queryForList("SELECT pubsub || message_key FROM inlay_outbox", String.class))
-                        .containsExactly("inlay:tasks");
+                        .contains("inlay:tasks");
             });
         });
     }

@@ -10,6 +10,7 @@ import dev.inlay.job.BlockingJobClient;
 import dev.inlay.job.JobClient;
 import dev.inlay.job.JobOptions;
 import dev.inlay.job.ScheduledJob;
+import dev.inlay.job.internal.JobChanges;
 import dev.inlay.pubsub.EventPreparation;
 import dev.inlay.pubsub.RawPublishClient;
 import dev.inlay.scheduler.FailurePolicy;
@@ -45,7 +46,6 @@ class JobOutboxTests {
 
     private static final Duration LIMIT = Duration.ofSeconds(30);
     private static final JobOptions LATER = JobOptions.after(Duration.ofDays(1));
-    private static final String ENABLED = "--inlay.outbox.jobs=true";
 
     @SpringBootConfiguration(proxyBeanMethods = false)
     @EnableAutoConfiguration
@@ -112,7 +112,7 @@ class JobOutboxTests {
 
     @Test
     void jobs_are_changed_in_order_if_and_only_if_the_transaction_is_committed() {
-        startJdbc(ENABLED);
+        startJdbc();
         JobClient client = shop.getBean(JobClient.class);
         client.blocking().schedule("kept", LATER, "first");
         client.blocking().schedule("deleted", LATER);
@@ -141,7 +141,7 @@ class JobOutboxTests {
 
     @Test
     void the_same_holds_for_a_reactive_transaction() {
-        start(Stream.of(ENABLED, "--spring.r2dbc.url=r2dbc:h2:mem:///" + database + "?options=DB_CLOSE_DELAY=-1"));
+        start(Stream.of("--spring.r2dbc.url=r2dbc:h2:mem:///" + database + "?options=DB_CLOSE_DELAY=-1"));
         JobClient jobs = shop.getBean(JobClient.class);
         TransactionalOperator transaction = shop.getBean(TransactionalOperator.class);
         jobs.blocking().schedule("kept", LATER);
@@ -161,7 +161,7 @@ class JobOutboxTests {
 
     @Test
     void a_job_that_is_scheduled_after_the_commit_is_scheduled_at_once() {
-        startJdbc(ENABLED, "--spring.datasource.hikari.auto-commit=false");
+        startJdbc("--spring.datasource.hikari.auto-commit=false");
 
         commit(
                 shop.getBean(JobClient.class),
@@ -176,20 +176,8 @@ class JobOutboxTests {
     }
 
     @Test
-    void without_the_outbox_for_jobs_a_job_is_scheduled_at_once_and_no_table_is_created() {
-        startJdbc("--inlay.outbox.jobs=false");
-
-        rollBack(shop.getBean(JobClient.class), jobs -> jobs.schedule("at once", LATER));
-
-        assertThat(names()).containsExactly("at once");
-        assertThat(shop.getBean(JdbcTemplate.class)
-                        .queryForList("SELECT 1 FROM INFORMATION_SCHEMA.TABLES WHERE TABLE_NAME LIKE 'INLAY%'"))
-                .isEmpty();
-    }
-
-    @Test
     void a_job_that_the_scheduler_would_refuse_is_an_error_of_the_call() {
-        startJdbc(ENABLED);
+        startJdbc();
         Map<String, Consumer<BlockingJobClient>> invalid = Map.of(
                 "not a valid schedule", jobs -> jobs.schedule("a", JobOptions.cron("often")),
                 "no slash", jobs -> jobs.schedule("a/b", LATER),
@@ -223,7 +211,7 @@ class JobOutboxTests {
                     event -> broker.publish(event).doOnError(error -> attempts.incrementAndGet()),
                     TimeSource.system());
             earlier.start().block(LIMIT);
-            commit(earlier.jobClient(runtime), jobs -> {
+            commit(runtime.client(JobChanges.class).client(earlier.ofJobs()), jobs -> {
                 jobs.schedule("東京", options, List.of(1, 2));
                 jobs.schedule("later", LATER.withFailurePolicy(new FailurePolicy.Drop()));
             });
@@ -236,7 +224,8 @@ class JobOutboxTests {
         assertThat(names()).isEmpty();
         shop.close();
 
-        startJdbc(ENABLED);
+        startJdbc();
+        shop.getBean(JobClient.class);
 
         awaitJobs("東京", "later");
         ScheduledJob whole = Objects.requireNonNull(scheduler().get("東京"));

@@ -2,20 +2,27 @@ package dev.inlay.spring.outbox;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
+import static org.assertj.core.api.Assertions.assertThatIllegalStateException;
 import static org.assertj.core.api.Assertions.catchThrowable;
 import static org.awaitility.Awaitility.await;
 
 import dev.inlay.InlayRuntime;
 import dev.inlay.error.InlayException;
+import dev.inlay.message.MessageHeaders;
+import dev.inlay.pubsub.BlockingPublishClient;
 import dev.inlay.pubsub.PublishClient;
 import dev.inlay.pubsub.PublishOptions;
+import dev.inlay.pubsub.PublishRequest;
 import dev.inlay.spring.health.ComponentHealth;
 import dev.inlay.spring.health.ComponentHealthCheck;
 import dev.inlay.spring.lifecycle.OutboxLifecycle;
 import dev.inlay.spring.outbox.JpaShop.Orders;
 import dev.inlay.time.TimeSource;
+import java.lang.ref.WeakReference;
+import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.UUID;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -31,7 +38,9 @@ import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.jdbc.core.JdbcTemplate;
 import org.springframework.jdbc.datasource.DriverManagerDataSource;
 import org.springframework.jdbc.support.JdbcTransactionManager;
+import org.springframework.transaction.PlatformTransactionManager;
 import org.springframework.transaction.support.TransactionTemplate;
+import reactor.core.publisher.Mono;
 
 class JpaOutboxTests {
 
@@ -166,16 +175,47 @@ class JpaOutboxTests {
     }
 
     @Test
-    @ExtendWith(OutputCaptureExtension.class)
-    void a_warning_says_that_a_transaction_of_an_unknown_database_does_not_include_the_event(CapturedOutput log) {
-        PublishClient publish = applications.startJpa(database).getBean(PublishClient.class);
+    void a_transaction_of_an_unknown_database_accepts_only_an_immediate_event() {
+        BlockingPublishClient publish = applications.startJpa(database).getBean(BlockingPublishClient.class);
         DataSource other = new DriverManagerDataSource("jdbc:h2:mem:" + UUID.randomUUID());
 
-        new TransactionTemplate(new JdbcTransactionManager(other))
-                .executeWithoutResult(transaction -> publish.blocking().publish("pubsub", "orders", "at once"));
+        new TransactionTemplate(new JdbcTransactionManager(other)).executeWithoutResult(transaction -> {
+            assertThatIllegalStateException()
+                    .isThrownBy(() -> publish.publish("pubsub", "orders", "refused"))
+                    .withMessageContaining("PublishOptions.immediately()");
+            publish.publish("pubsub", "orders", "at once", PublishOptions.DEFAULT.immediately());
+        });
 
         assertThat(broker.events()).containsExactly("at once");
-        assertThat(log).contains("does not use a database with an outbox");
+    }
+
+    @Test
+    void a_transaction_does_not_keep_the_payloads_of_its_events() {
+        ConfigurableApplicationContext shop = applications.startJpa(database);
+        Outbox outbox = shop.getBean(Outbox.class);
+
+        new TransactionTemplate(shop.getBean(PlatformTransactionManager.class)).executeWithoutResult(transaction -> {
+            WeakReference<PublishRequest> stored = store(outbox);
+
+            await().atMost(LIMIT).until(() -> {
+                System.gc();
+                return stored.refersTo(null);
+            });
+        });
+
+        await().atMost(LIMIT).untilAsserted(() -> assertThat(broker.events()).hasSize(1));
+    }
+
+    private static WeakReference<PublishRequest> store(Outbox outbox) {
+        PublishRequest event = new PublishRequest(
+                "pubsub",
+                "orders",
+                "1".getBytes(StandardCharsets.UTF_8),
+                "text/plain",
+                Map.of(),
+                MessageHeaders.empty());
+        outbox.ofWorkflows().offer(() -> event, Mono.empty()).block(LIMIT);
+        return new WeakReference<>(event);
     }
 
     @Test

@@ -308,9 +308,11 @@ class PostgresOutboxTests {
     void existing_tables_get_their_vacuum_settings(boolean isReactive) {
         start(isReactive ? new R2dbcDatabase(connections(main), TimeSource.system()) : jdbc(pool(main, 2)));
 
-        await().atMost(LIMIT).untilAsserted(() -> assertThat(sql.queryForList(
-                        "select relname from pg_class where 'vacuum_index_cleanup=on' = any(reloptions)", String.class))
-                .containsExactlyInAnyOrder(TABLE, "inlay_outbox_lease"));
+        await().atMost(LIMIT)
+                .untilAsserted(() -> assertThat(sql.queryForList(
+                                "select relname from pg_class where 'vacuum_index_cleanup=on' = any(reloptions)",
+                                String.class))
+                        .containsExactlyInAnyOrder(TABLE, "inlay_outbox_lease"));
     }
 
     @ParameterizedTest
@@ -333,18 +335,6 @@ class PostgresOutboxTests {
         assertThat(sample.groups())
                 .containsExactlyInAnyOrder(
                         new OutboxPoll.Rows("pubsub", true, 2, 2), new OutboxPoll.Rows("pubsub", false, 1, 3));
-    }
-
-    @Test
-    void before_the_start_the_only_connection_of_a_pool_tells_whether_the_table_exists() {
-        DataSource pool = pool(main, 1);
-
-        inTransaction(pool, () -> {
-            assertThat(relay(jdbc(pool), TABLE, relayed).mayHaveTable().block(LIMIT))
-                    .isTrue();
-            assertThat(relay(jdbc(pool), "missing", relayed).mayHaveTable().block(LIMIT))
-                    .isFalse();
-        });
     }
 
     @Nested
@@ -381,9 +371,10 @@ class PostgresOutboxTests {
         /** The transaction commits, as if the application had caught the exception. */
         private void assertRefusedForTenant(DataSource source, OutboxRelay relay) {
             TENANT.set(north);
-            inTransaction(source, () -> assertThatThrownBy(
-                            () -> relay.store(event("north")).block(LIMIT))
-                    .hasMessageContainingAll(REFUSAL, "inlay.outbox.table", "transaction manager"));
+            inTransaction(
+                    source,
+                    () -> assertThatThrownBy(() -> relay.store(event("north")).block(LIMIT))
+                            .hasMessageContainingAll(REFUSAL, "inlay.outbox.table", "transaction manager"));
             TENANT.remove();
             assertThat(ofNorth.queryForList("select id from inlay_outbox")).isEmpty();
         }

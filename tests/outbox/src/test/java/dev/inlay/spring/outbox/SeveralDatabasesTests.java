@@ -13,6 +13,8 @@ import javax.sql.DataSource;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 import org.springframework.beans.factory.annotation.Qualifier;
 import org.springframework.boot.SpringBootConfiguration;
 import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
@@ -109,31 +111,22 @@ class SeveralDatabasesTests {
         assertThat(waiting(shop, "customers")).isOne();
         assertThat(waiting(shop, "bills")).isOne();
         broker.rejects = message -> false;
-        await().atMost(LIMIT).untilAsserted(() -> assertThat(broker.events())
-                .containsExactlyInAnyOrder("orderTransactions", "customerTransactions", "billTransactions"));
+        await().atMost(LIMIT)
+                .untilAsserted(() -> assertThat(broker.events())
+                        .containsExactlyInAnyOrder("orderTransactions", "customerTransactions", "billTransactions"));
     }
 
-    @Test
-    void an_event_is_not_published_without_a_table_that_the_transaction_includes() {
+    @ParameterizedTest
+    @ValueSource(strings = {"customerTransactions", "billTransactions"})
+    void an_event_is_not_published_without_a_table_that_the_transaction_includes(String manager) {
         ConfigurableApplicationContext shop = start();
         PublishClient publish = shop.getBean(PublishClient.class);
 
         assertThatExceptionOfType(MissingTableException.class)
-                .isThrownBy(() -> inTransaction(shop, "customerTransactions", transaction -> publish.blocking()
-                        .publish("pubsub", "orders", "1")))
+                .isThrownBy(() -> inTransaction(
+                        shop, manager, transaction -> publish.blocking().publish("pubsub", "orders", "1")))
                 .withMessageContaining("inlay.outbox.create-tables=true");
         assertThat(broker.events()).isEmpty();
-    }
-
-    @Test
-    void a_manager_that_is_no_default_candidate_publishes_at_once_without_a_table() {
-        ConfigurableApplicationContext shop = start();
-        PublishClient publish = shop.getBean(PublishClient.class);
-
-        inTransaction(shop, "billTransactions", transaction -> {
-            publish.blocking().publish("pubsub", "orders", "1");
-            assertThat(broker.events()).containsExactly("1");
-        });
     }
 
     @Test
@@ -150,8 +143,10 @@ class SeveralDatabasesTests {
         inTransaction(
                 shop,
                 "orderTransactions",
-                outer -> inTransaction(shop, "customerTransactions", inner -> publish.blocking()
-                        .publish("pubsub", "orders", "1")));
+                outer -> inTransaction(
+                        shop,
+                        "customerTransactions",
+                        inner -> publish.blocking().publish("pubsub", "orders", "1")));
 
         assertThat(waiting(shop, "orders")).isOne();
     }
@@ -165,7 +160,9 @@ class SeveralDatabasesTests {
             assertThat(inbox.firstTime("1")).isTrue();
             assertThat(inbox.firstTime("1")).isFalse();
         });
-        inTransaction(shop, "orderTransactions", transaction -> assertThat(inbox.firstTime("1"))
-                .isTrue());
+        inTransaction(
+                shop,
+                "orderTransactions",
+                transaction -> assertThat(inbox.firstTime("1")).isTrue());
     }
 }

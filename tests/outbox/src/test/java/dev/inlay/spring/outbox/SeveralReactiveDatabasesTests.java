@@ -1,6 +1,7 @@
 package dev.inlay.spring.outbox;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 import static org.awaitility.Awaitility.await;
 
 import dev.inlay.pubsub.PublishClient;
@@ -127,8 +128,9 @@ class SeveralReactiveDatabasesTests {
             }
         };
 
-        transaction("second", true, publish("at once")).block(LIMIT);
-        assertThat(broker.events()).containsExactly("at once");
+        assertThatExceptionOfType(MissingTableException.class)
+                .isThrownBy(
+                        () -> transaction("second", true, publish("refused")).block(LIMIT));
         transaction(
                         "primary",
                         true,
@@ -136,7 +138,6 @@ class SeveralReactiveDatabasesTests {
                                 .doOnNext(current -> current.registerSynchronization(late)))
                 .block(LIMIT);
 
-        await().atMost(LIMIT)
-                .untilAsserted(() -> assertThat(broker.events()).containsExactly("at once", "after the commit"));
+        await().atMost(LIMIT).untilAsserted(() -> assertThat(broker.events()).containsExactly("after the commit"));
     }
 }

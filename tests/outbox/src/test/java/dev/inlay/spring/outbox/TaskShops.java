@@ -210,13 +210,10 @@ abstract class TaskShops {
     private static void start() throws IOException {
         home = Files.createTempDirectory("shops");
         postgres = EmbeddedPostgres.builder().setPGStartupWait(LIMIT).start();
-        cluster = Shop.start("cluster", "--inlay.cluster.store=postgresql", "--inlay.outbox.jobs=false");
+        cluster = Shop.start("cluster", "--inlay.cluster.store=postgresql");
         alone = Shop.start("alone");
         cluster.inJpa(status -> cluster.send("first"));
         cluster.assertRuns("first");
-        assertThat(cluster.sql().queryForList("select 1 from pg_tables where tablename like '%outbox%'"))
-                .as("the tasks of a cluster need no outbox")
-                .isEmpty();
         RUNS.clear();
     }
 

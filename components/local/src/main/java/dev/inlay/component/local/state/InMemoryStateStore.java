@@ -15,6 +15,8 @@ import dev.inlay.state.StoreOperation;
 import dev.inlay.state.StoreSet;
 import dev.inlay.state.StoredValue;
 import dev.inlay.state.UnexpectedValueException;
+import dev.inlay.state.internal.JoinableStore;
+import dev.inlay.state.internal.SqlTransaction;
 import dev.inlay.time.TimeSource;
 import java.time.Duration;
 import java.time.Instant;
@@ -43,7 +45,7 @@ import reactor.core.publisher.Mono;
  * <p>Expired values are ignored at once and removed within a second. There is a timer only for the next one, so that a test can
  * skip long times quickly.
  */
-final class InMemoryStateStore implements StateStore {
+final class InMemoryStateStore implements StateStore, JoinableStore {
 
     private static final Duration SWEEP_INTERVAL = Duration.ofSeconds(1);
 
@@ -166,6 +168,35 @@ final class InMemoryStateStore implements StateStore {
             Instant now = time.now();
             return new MemoryQuery(query, json)
                     .run(values.entrySet().stream().filter(entry -> alive(entry.getValue(), now) != null));
+        });
+    }
+
+    /** So that a test sees the rollback that a store in the application's database has. */
+    @Override
+    public Mono<Reach> join(SqlTransaction transaction) {
+        return Mono.just(new Reach.Joined(new JoinedStateStore(this, transaction)));
+    }
+
+    /** Executes all operations or none, and returns what undoes them. The undo keeps what others have written since. */
+    synchronized Runnable changeWithUndo(List<StoreOperation> operations) {
+        Map<String, @Nullable StoredValue> before = valuesOf(operations);
+        changeAll(operations, List.of());
+        Map<String, @Nullable StoredValue> after = valuesOf(operations);
+        return () -> restore(before, after);
+    }
+
+    private Map<String, @Nullable StoredValue> valuesOf(List<StoreOperation> operations) {
+        Map<String, @Nullable StoredValue> found = new HashMap<>();
+        operations.forEach(operation -> found.put(operation.key(), values.get(operation.key())));
+        return found;
+    }
+
+    private synchronized void restore(
+            Map<String, @Nullable StoredValue> before, Map<String, @Nullable StoredValue> after) {
+        before.forEach((key, value) -> {
+            if (Objects.equals(values.get(key), after.get(key))) {
+                put(key, value);
+            }
         });
     }
 

@@ -4,6 +4,7 @@ import dev.inlay.internal.sql.Row;
 import dev.inlay.internal.sql.Session;
 import dev.inlay.internal.sql.Work;
 import dev.inlay.spring.internal.sql.JdbcSql;
+import dev.inlay.spring.outbox.CallerTransaction;
 import dev.inlay.spring.outbox.JdbcDatabase;
 import dev.inlay.state.internal.SqlTransaction;
 import dev.inlay.time.BlockingCalls;
@@ -62,6 +63,11 @@ final class BlockingJdbcTransaction extends JdbcSql implements SqlTransaction {
     @Override
     public <T> Mono<T> await(Mono<T> work) {
         return Mono.fromCallable(() -> BlockingCalls.await(work, "a state call in a JDBC transaction", "R2DBC"));
+    }
+
+    @Override
+    public Mono<Void> afterRollback(Runnable undo) {
+        return CallerTransaction.afterRollback(undo);
     }
 
     @Override

@@ -1,6 +1,7 @@
 package dev.inlay.spring.internal.transaction;
 
 import dev.inlay.spring.internal.LateLookup;
+import dev.inlay.spring.outbox.CallerTransaction;
 import dev.inlay.state.internal.SqlTransaction;
 import java.util.ArrayList;
 import java.util.List;
@@ -33,14 +34,19 @@ final class CallerTransactions implements SmartInitializingSingleton {
         List<TransactionSource> unused = sources.get();
     }
 
-    /** Those of the subscriber, the innermost first. */
+    /** Those of the subscriber, the innermost first. Empty outside a transaction, and an empty list in one of an unknown database. */
     Mono<List<SqlTransaction>> current() {
         return Mono.defer(() -> {
             List<SqlTransaction> open = new ArrayList<>();
             return Flux.fromIterable(sources.get())
-                    .concatMap(source -> source.transaction().flatMap(transaction -> source.isInnermost()
-                            .doOnNext(isInnermost -> open.add(isInnermost ? 0 : open.size(), transaction))))
-                    .then(Mono.just(open));
+                    .concatMap(source -> source.transaction()
+                            .flatMap(transaction -> source.isInnermost()
+                                    .doOnNext(isInnermost -> open.add(isInnermost ? 0 : open.size(), transaction))))
+                    .then(Mono.defer(() -> open.isEmpty()
+                            ? CallerTransaction.isInAny()
+                                    .filter(isOpen -> isOpen)
+                                    .map(isOpen -> open)
+                            : Mono.just(open)));
         });
     }
 }

@@ -14,7 +14,6 @@ import org.springframework.beans.factory.BeanFactoryUtils;
 import org.springframework.beans.factory.ListableBeanFactory;
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
-import org.springframework.boot.autoconfigure.condition.ConditionalOnBooleanProperty;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingBean;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnProperty;
@@ -24,10 +23,11 @@ import org.springframework.context.annotation.Lazy;
 import org.springframework.core.annotation.Order;
 import org.springframework.jdbc.support.JdbcTransactionManager;
 import org.springframework.r2dbc.connection.R2dbcTransactionManager;
+import org.springframework.transaction.PlatformTransactionManager;
 
 /** {@link AutoConfiguration Auto-configuration} for a {@link StateClient} that takes part in the caller's database transaction. */
 @AutoConfiguration(after = InlayOutboxAutoConfiguration.class, before = InlayAutoConfiguration.class)
-@ConditionalOnBooleanProperty("inlay.state.transactional")
+@ConditionalOnClass(PlatformTransactionManager.class)
 @ConditionalOnProperty(name = "inlay.enabled", matchIfMissing = true)
 public class InlayStateTransactionAutoConfiguration {
 

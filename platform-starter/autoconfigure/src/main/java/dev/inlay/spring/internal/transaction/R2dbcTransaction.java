@@ -1,6 +1,7 @@
 package dev.inlay.spring.internal.transaction;
 
 import dev.inlay.spring.internal.sql.R2dbcSql;
+import dev.inlay.spring.outbox.CallerTransaction;
 import dev.inlay.spring.outbox.R2dbcDatabase;
 import dev.inlay.state.internal.SqlTransaction;
 import reactor.core.publisher.Mono;
@@ -31,5 +32,10 @@ final class R2dbcTransaction extends R2dbcSql implements SqlTransaction {
     @Override
     public <T> Mono<T> await(Mono<T> work) {
         return work;
+    }
+
+    @Override
+    public Mono<Void> afterRollback(Runnable undo) {
+        return CallerTransaction.afterRollback(undo);
     }
 }

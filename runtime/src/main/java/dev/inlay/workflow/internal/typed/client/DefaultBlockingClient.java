@@ -22,6 +22,11 @@ record DefaultBlockingClient(WorkflowClient client) implements BlockingWorkflowC
     }
 
     @Override
+    public BlockingWorkflowClient immediately() {
+        return client.immediately().blocking();
+    }
+
+    @Override
     public BlockingWorkflowClient withConnection(Connection connection) {
         return client.withConnection(connection).blocking();
     }

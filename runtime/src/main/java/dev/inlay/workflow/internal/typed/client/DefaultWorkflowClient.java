@@ -190,14 +190,19 @@ public final class DefaultWorkflowClient implements WorkflowClient {
             Class<W> type, StartOptions options, Consumer<W> run, String updateId, Function<W, @Nullable R> update) {
         return Mono.defer(() -> {
             String id = idOf(options);
-            return sendUpdate(type, id, updateId, update, (workflows, event) -> CallEvents.start(
-                            block.storedContext(),
-                            workflows,
-                            id,
-                            options,
-                            recorder.record(type, Run.class, run),
-                            start -> deliveries.sendAtOnce(id, WithStart.pack(event, start)))
-                    .then());
+            return sendUpdate(
+                    type,
+                    id,
+                    updateId,
+                    update,
+                    (workflows, event) -> CallEvents.start(
+                                    block.storedContext(),
+                                    workflows,
+                                    id,
+                                    options,
+                                    recorder.record(type, Run.class, run),
+                                    start -> deliveries.sendAtOnce(id, WithStart.pack(event, start)))
+                            .then());
         });
     }
 
@@ -306,14 +311,16 @@ public final class DefaultWorkflowClient implements WorkflowClient {
 
     @Override
     public <R> Mono<R> result(String id, TypeRef<R> type) {
-        Mono<R> result = call(id, workflows -> deliveries
-                .read(id, workflows.endOrStatus(id))
-                .switchIfEmpty(Mono.error(Refusal.NOT_FOUND::exception))
-                .filter(Workflows::hasEnded)
-                .switchIfEmpty(
-                        Mono.defer(() -> Handoff.lettingTimePass(time.scheduler(), workflows.awaitEndAfterRead(id))))
-                .switchIfEmpty(Mono.error(Refusal.NOT_FOUND::exception))
-                .mapNotNull(end -> resultOf(end, type)));
+        Mono<R> result = call(
+                id,
+                workflows -> deliveries
+                        .read(id, workflows.endOrStatus(id))
+                        .switchIfEmpty(Mono.error(Refusal.NOT_FOUND::exception))
+                        .filter(Workflows::hasEnded)
+                        .switchIfEmpty(Mono.defer(
+                                () -> Handoff.lettingTimePass(time.scheduler(), workflows.awaitEndAfterRead(id))))
+                        .switchIfEmpty(Mono.error(Refusal.NOT_FOUND::exception))
+                        .mapNotNull(end -> resultOf(end, type)));
         return deliveries.explainingUncommittedStart(AdmittedCall.awaitingWorkflow(result));
     }
 
@@ -335,19 +342,21 @@ public final class DefaultWorkflowClient implements WorkflowClient {
 
     @Override
     public Mono<WorkflowInfo> get(String id) {
-        return call(id, workflows -> deliveries
-                .read(id, workflows.read(id).filter(Instance::exists))
-                .flatMap(instance -> {
-                    WorkflowRow row = Rows.of(instance);
-                    if (row == null) {
-                        return Mono.empty();
-                    }
-                    ExecutionStalledEvent stall = instance.history().stall();
-                    Mono<String> reason = stall == null
-                            ? block.engine().stuckReasonOf(instance.metadata())
-                            : Mono.just(stall.getDescription());
-                    return reason.singleOptional().map(found -> Info.of(row, found.orElse(null)));
-                }));
+        return call(
+                id,
+                workflows -> deliveries
+                        .read(id, workflows.read(id).filter(Instance::exists))
+                        .flatMap(instance -> {
+                            WorkflowRow row = Rows.of(instance);
+                            if (row == null) {
+                                return Mono.empty();
+                            }
+                            ExecutionStalledEvent stall = instance.history().stall();
+                            Mono<String> reason = stall == null
+                                    ? block.engine().stuckReasonOf(instance.metadata())
+                                    : Mono.just(stall.getDescription());
+                            return reason.singleOptional().map(found -> Info.of(row, found.orElse(null)));
+                        }));
     }
 
     @Override
@@ -433,6 +442,14 @@ public final class DefaultWorkflowClient implements WorkflowClient {
             throw CallerErrors.cannotJoinConnection();
         }
         return new DefaultWorkflowClient(block, catalog, executions, recorder, outbox.withConnection(connection));
+    }
+
+    @Override
+    public WorkflowClient immediately() {
+        WorkflowOutbox outbox = deliveries.outbox();
+        return outbox == null
+                ? this
+                : new DefaultWorkflowClient(block, catalog, executions, recorder, new BypassedOutbox(outbox));
     }
 
     @Override

@@ -21,10 +21,14 @@ public interface WorkflowOutbox {
     Mono<Boolean> offer(Supplier<PublishRequest> event, Mono<Void> check);
 
     /** Keeps a start that was just offered until the subscriber's transaction ends, for the signals that follow it. */
-    Mono<Void> rememberStart(String instanceId, byte[] start);
+    default Mono<Void> rememberStart(String instanceId, byte[] start) {
+        return Mono.empty();
+    }
 
     /** The first start that the subscriber's transaction has remembered for a workflow, if any. Stays on the subscriber's thread. */
-    Mono<byte[]> rememberedStart(String instanceId);
+    default Mono<byte[]> rememberedStart(String instanceId) {
+        return Mono.empty();
+    }
 
     /** Whether the subscriber is in a transaction that may write. Stays on the subscriber's thread. */
     default Mono<Boolean> isInTransaction() {

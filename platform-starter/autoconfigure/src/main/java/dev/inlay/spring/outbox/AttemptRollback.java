@@ -1,0 +1,99 @@
+package dev.inlay.spring.outbox;
+
+import dev.inlay.actor.Reminder;
+import dev.inlay.binding.Binding;
+import dev.inlay.internal.call.ReturnStyle;
+import dev.inlay.internal.call.SupervisedRun;
+import dev.inlay.job.Durable;
+import dev.inlay.job.Job;
+import dev.inlay.pubsub.DropEventException;
+import dev.inlay.pubsub.Topic;
+import java.lang.annotation.Annotation;
+import java.lang.reflect.Method;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+import org.springframework.aop.support.AopUtils;
+import org.springframework.core.annotation.MergedAnnotations;
+import org.springframework.transaction.interceptor.DelegatingTransactionAttribute;
+import org.springframework.transaction.interceptor.RuleBasedTransactionAttribute;
+import org.springframework.transaction.interceptor.TransactionAspectSupport;
+import org.springframework.transaction.interceptor.TransactionAttribute;
+import org.springframework.transaction.interceptor.TransactionAttributeSource;
+import org.springframework.util.ClassUtils;
+
+/**
+ * Lets every exception roll back the transaction of a method that Inlay has called. Spring commits after a checked exception, but Inlay
+ * repeats such a call, which would commit again, or find its event in the inbox.
+ */
+record AttemptRollback(TransactionAttributeSource declared) implements TransactionAttributeSource {
+
+    /** A request of the web server can deliver to these. */
+    private static final List<Class<? extends Annotation>> OF_ROUTES = List.of(Topic.class, Binding.class);
+
+    private static final List<Class<? extends Annotation>> OF_BEANS = List.of(Job.class, Durable.class, Reminder.class);
+
+    static void addTo(TransactionAspectSupport advice) {
+        TransactionAttributeSource source = advice.getTransactionAttributeSource();
+        // The aspect of AspectJ outlives its application context.
+        if (source != null && !(source instanceof AttemptRollback)) {
+            advice.setTransactionAttributeSource(new AttemptRollback(source));
+        }
+    }
+
+    @Override
+    public boolean isCandidateClass(Class<?> targetClass) {
+        return declared.isCandidateClass(targetClass);
+    }
+
+    @Override
+    public @Nullable TransactionAttribute getTransactionAttribute(Method method, @Nullable Class<?> targetClass) {
+        TransactionAttribute attribute = declared.getTransactionAttribute(method, targetClass);
+        return attribute == null
+                ? null
+                : new DelegatingTransactionAttribute(attribute) {
+                    @Override
+                    public boolean rollbackOn(Throwable failure) {
+                        return failsAttempt(method, targetClass, failure)
+                                || attribute.rollbackOn(failure)
+                                || wouldLoseEvent(attribute, failure);
+                    }
+                };
+    }
+
+    private static boolean failsAttempt(Method method, @Nullable Class<?> targetClass, Throwable failure) {
+        SupervisedRun run = SupervisedRun.current();
+        boolean isOfRun =
+                run != null && run.transactions().noteFailure(ClassUtils.getQualifiedMethodName(method, targetClass));
+        // The event is acknowledged, so the method's own rules decide.
+        if (failure instanceof DropEventException) {
+            return false;
+        }
+        Method called = AopUtils.getMostSpecificMethod(method, targetClass);
+        // No thread shows who has subscribed to a reactive method.
+        return isOfRun
+                || hasAny(called, OF_ROUTES)
+                || (ReturnStyle.of(called).isReactive() && hasAny(called, OF_BEANS));
+    }
+
+    /** Whether a service would commit its record in the inbox, so that the next delivery skips the event, and has not asked for that. */
+    private static boolean wouldLoseEvent(TransactionAttribute attribute, Throwable failure) {
+        ThreadTransaction transaction = ThreadTransaction.current();
+        if (transaction == null
+                || !transaction.hasInboxRecord()
+                || (attribute instanceof RuleBasedTransactionAttribute rules
+                        && rules.getRollbackRules().stream().anyMatch(rule -> rule.getDepth(failure) >= 0))
+                || !TransactionAspectSupport.currentTransactionStatus().isNewTransaction()) {
+            return false;
+        }
+        SupervisedRun run = SupervisedRun.current();
+        if (run != null) {
+            run.transactions().noteInboxRollback();
+        }
+        return true;
+    }
+
+    private static boolean hasAny(Method method, List<Class<? extends Annotation>> annotations) {
+        MergedAnnotations found = MergedAnnotations.from(method, MergedAnnotations.SearchStrategy.TYPE_HIERARCHY);
+        return annotations.stream().anyMatch(found::isPresent);
+    }
+}

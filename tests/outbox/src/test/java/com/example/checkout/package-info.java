@@ -1,0 +1,4 @@
+@NullUnmarked
+package com.example.checkout;
+
+import org.jspecify.annotations.NullUnmarked;

@@ -1,0 +1,74 @@
+package dev.inlay.spring.outbox;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import dev.inlay.job.JobClient;
+import dev.inlay.job.JobOptions;
+import dev.inlay.job.ScheduledJob;
+import dev.inlay.pubsub.BlockingPublishClient;
+import dev.inlay.pubsub.PublishOptions;
+import dev.inlay.workflow.BlockingWorkflowClient;
+import dev.inlay.workflow.Run;
+import dev.inlay.workflow.Workflow;
+import java.time.Duration;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import org.springframework.boot.SpringBootConfiguration;
+import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
+import org.springframework.context.ConfigurableApplicationContext;
+import org.springframework.jdbc.datasource.DriverManagerDataSource;
+import org.springframework.jdbc.support.JdbcTransactionManager;
+import org.springframework.transaction.support.TransactionTemplate;
+
+/** An application whose transactions are not those of a SQL database, as with MongoDB. */
+class NoOutboxTests {
+
+    @SpringBootConfiguration(proxyBeanMethods = false)
+    @EnableAutoConfiguration
+    static class Application {}
+
+    @Workflow
+    static class Errand {
+
+        @Run
+        public void run() {}
+    }
+
+    @Test
+    void a_call_that_no_rollback_could_take_back_needs_immediately() {
+        try (Applications applications = new Applications()) {
+            ConfigurableApplicationContext shop = applications.start(
+                    Application.class,
+                    Stream.of(Applications.WITHOUT_R2DBC
+                            + ",org.springframework.boot.autoconfigure.jdbc.DataSourceAutoConfiguration"
+                            + ",org.springframework.boot.jdbc.autoconfigure.DataSourceAutoConfiguration"));
+            BlockingPublishClient events = shop.getBean(BlockingPublishClient.class);
+            JobClient jobs = shop.getBean(JobClient.class);
+            BlockingWorkflowClient workflows = shop.getBean(BlockingWorkflowClient.class);
+            JobOptions later = JobOptions.after(Duration.ofDays(1));
+            TransactionTemplate foreign = new TransactionTemplate(
+                    new JdbcTransactionManager(new DriverManagerDataSource("jdbc:h2:mem:foreign")));
+
+            foreign.executeWithoutResult(status -> {
+                assertThatThrownBy(() -> events.publish("pubsub", "orders", "refused"))
+                        .hasMessageContaining("PublishOptions.immediately()");
+                assertThatThrownBy(() -> jobs.blocking().schedule("refused", later))
+                        .hasMessageContaining("JobClient.immediately()");
+                assertThatThrownBy(() -> workflows.start(Errand.class, "refused", Errand::run))
+                        .hasMessageContaining("WorkflowClient.immediately()");
+
+                events.publish("pubsub", "orders", "immediate", PublishOptions.DEFAULT.immediately());
+                jobs.immediately().blocking().schedule("immediate", later);
+                workflows.immediately().start(Errand.class, "immediate", Errand::run);
+                status.setRollbackOnly();
+            });
+            events.publish("pubsub", "orders", "outside");
+
+            assertThat(applications.broker.events()).containsExactly("immediate", "outside");
+            assertThat(jobs.blocking().list()).extracting(ScheduledJob::name).containsExactly("immediate");
+            assertThat(workflows.get("immediate")).isNotNull();
+            assertThat(workflows.get("refused")).isNull();
+        }
+    }
+}

@@ -28,7 +28,7 @@ final class ConditionalWriteTracker {
         this.uncertain = conditional.isEmpty() ? Set.of() : ConcurrentHashMap.newKeySet();
     }
 
-    private static boolean hasCondition(StoreOperation operation) {
+    static boolean hasCondition(StoreOperation operation) {
         return operation.etag() != null
                 || (operation instanceof StoreSet && operation.concurrency() == Concurrency.FIRST_WRITE);
     }

@@ -89,6 +89,13 @@ final class StoreClient implements RawStateClient {
             return new Call<>(attempt, UnaryOperator.identity());
         }
 
+        /** Most writes have no condition, and so need no tracker. */
+        static Call<Void> write(StoreOperation operation, Supplier<Mono<Void>> attempt) {
+            return ConditionalWriteTracker.hasCondition(operation)
+                    ? write(List.of(operation), attempt)
+                    : new Call<>(attempt, UnaryOperator.identity());
+        }
+
         static Call<Void> write(List<? extends StoreOperation> operations, Supplier<Mono<Void>> attempt) {
             ConditionalWriteTracker tracker = new ConditionalWriteTracker(operations);
             return new Call<>(() -> tracker.track(attempt.get()), tracker::mapFailure);
@@ -194,7 +201,7 @@ final class StoreClient implements RawStateClient {
     public Mono<Void> set(StoreSet write) {
         return execute(new Request("set", write.key(), StateError.SAVE, this::writeFailed), (store, prefix) -> {
             StoreSet full = StoreRequests.withPrefix(write, prefix);
-            return Call.write(List.of(full), () -> store.set(full));
+            return Call.write(full, () -> store.set(full));
         });
     }
 
@@ -207,7 +214,7 @@ final class StoreClient implements RawStateClient {
     public Mono<Void> delete(StoreDelete delete) {
         return execute(new Request("delete", delete.key(), StateError.DELETE, this::deleteFailed), (store, prefix) -> {
             StoreDelete full = StoreRequests.withPrefix(delete, prefix);
-            return Call.write(List.of(full), () -> store.delete(full));
+            return Call.write(full, () -> store.delete(full));
         });
     }
 

@@ -9,6 +9,8 @@ import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.beans.factory.SmartInitializingSingleton;
+import org.springframework.transaction.reactive.TransactionContext;
+import org.springframework.transaction.support.TransactionSynchronizationManager;
 import reactor.core.publisher.Flux;
 import reactor.core.publisher.Mono;
 
@@ -36,7 +38,12 @@ final class CallerTransactions implements SmartInitializingSingleton {
 
     /** Those of the subscriber, the innermost first. Empty outside a transaction, and an empty list in one of an unknown database. */
     Mono<List<SqlTransaction>> current() {
-        return Mono.defer(() -> {
+        return Mono.deferContextual(subscriber -> {
+            // Asking each database would slow down the calls outside of transactions.
+            if (!TransactionSynchronizationManager.isActualTransactionActive()
+                    && !subscriber.hasKey(TransactionContext.class)) {
+                return Mono.empty();
+            }
             List<SqlTransaction> open = new ArrayList<>();
             return Flux.fromIterable(sources.get())
                     .concatMap(source -> source.transaction()

@@ -136,7 +136,7 @@ public final class ActorClass {
                 .toList();
         for (Method method : callable) {
             String name = KotlinMethods.nameAmong(method, callable, String::equals);
-            methods.put(name, ActorMethod.of(method));
+            methods.put(name, ActorMethod.of(type, method));
             if (methodNames.add(name, method, List.of()) != null) {
                 throw new InvalidActorException(
                         type,
@@ -165,7 +165,7 @@ public final class ActorClass {
             checkParameters(method, kind, 1);
             boolean isNamed = !name.apply(settings).isEmpty();
             String key = isNamed ? name.apply(settings) : KotlinMethods.nameAmong(method, annotated, String::equals);
-            found.put(key, ActorMethod.of(method));
+            found.put(key, ActorMethod.of(type, method));
             String taken = names.add(key, isNamed ? null : method, formerNames.apply(settings));
             if (taken != null) {
                 throw new InvalidActorException(type, "it has two " + kind + " methods with the name '" + taken + "'");
@@ -216,7 +216,7 @@ public final class ActorClass {
             throw new InvalidActorException(type, "it has " + found.size() + " " + kind + " methods (expected: one)");
         }
         checkParameters(found.get(0), kind, 0);
-        return ActorMethod.of(found.get(0));
+        return ActorMethod.of(type, found.get(0));
     }
 
     private void checkParameters(Method method, String kind, int maximum) {

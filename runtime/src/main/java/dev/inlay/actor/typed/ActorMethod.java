@@ -35,7 +35,8 @@ record ActorMethod(
 
     private static final MethodType GENERIC = MethodType.methodType(Object.class, Object.class, Object[].class);
 
-    static ActorMethod of(Method method) {
+    /** @param type the class of the actor, after which Spring names the transaction of an inherited method, too */
+    static ActorMethod of(Class<?> type, Method method) {
         String problem = KotlinMethods.problem(method);
         if (problem != null) {
             throw new InvalidActorException(
@@ -46,7 +47,7 @@ record ActorMethod(
             MethodHandle handle = MethodHandles.lookup().unreflect(method);
             return new ActorMethod(
                     KotlinMethods.name(method),
-                    method.getDeclaringClass().getSimpleName() + "." + KotlinMethods.name(method),
+                    type.getSimpleName() + "." + KotlinMethods.name(method),
                     method,
                     handle.asSpreader(Object[].class, method.getParameterCount())
                             .asType(GENERIC),

@@ -4,6 +4,7 @@ import java.util.Map;
 import java.util.concurrent.CancellationException;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.locks.ReentrantLock;
+import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -13,15 +14,14 @@ import org.jspecify.annotations.Nullable;
  */
 public final class RunTransactions {
 
+    private static final Pattern GENERATED_SUFFIX = Pattern.compile("\\$\\$[^.]*");
+
     private final SupervisedRun run;
     private final Map<Object, Open> open = new ConcurrentHashMap<>();
 
     // Of the last transaction of the method itself. Advice around it may call it again.
     private volatile boolean hasThrown;
     private volatile boolean isDiscarded;
-
-    /** Until the next commit. */
-    private volatile boolean isInboxRolledBack;
 
     /** One transaction. Its lock keeps the connection from returning to the pool while a cancellation is on its way. */
     public static final class Open {
@@ -81,7 +81,8 @@ public final class RunTransactions {
 
     /** @param name Spring names a transaction after its method. That of the run itself records no failure, even if it begins late */
     public void beforeBegin(Object transaction, String name) {
-        boolean isOwn = isOwn(name);
+        // Inside of the method's transaction, the same name is that of an overload.
+        boolean isOwn = isOwn(name) && open.values().stream().noneMatch(Open::isOwn);
         if (isOwn) {
             hasThrown = false;
             isDiscarded = false;
@@ -89,18 +90,13 @@ public final class RunTransactions {
         open.put(transaction, new Open(isOwn, run.stopOrder() != null && !isOwn));
     }
 
-    /** A transactional method has thrown an exception. Returns whether it is the method of the run. */
+    /** A transactional method has thrown an exception. Returns whether it has the name of the run's method. */
     public boolean noteFailure(String name) {
         boolean isOwn = isOwn(name);
         if (isOwn) {
             hasThrown = true;
         }
         return isOwn;
-    }
-
-    /** Inlay has rolled back a transaction of a service that Spring would have committed. */
-    public void noteInboxRollback() {
-        isInboxRolledBack = true;
     }
 
     /** For a transaction that may write. After an exception, the advice around the method decides whether the run has failed. */
@@ -110,13 +106,8 @@ public final class RunTransactions {
         }
     }
 
-    /** @throws IllegalStateException if the method has returned normally, although its work was rolled back */
+    /** @throws IllegalStateException if the method has returned normally, but has marked its transaction for a rollback */
     void checkNotDiscarded() {
-        if (isInboxRolledBack) {
-            throw new IllegalStateException(
-                    run.name() + " has caught a checked exception, which has rolled back a transaction with a record"
-                            + " of the inbox (cure: to commit after that exception, list it in noRollbackFor)");
-        }
         if (isDiscarded) {
             throw new IllegalStateException(
                     run.name() + " has returned, but its transaction was marked rollback-only, so none of its"
@@ -125,8 +116,10 @@ public final class RunTransactions {
         }
     }
 
-    /** The name of the run lacks the package, and the classes around a nested one. */
-    private boolean isOwn(String name) {
+    /** The name of the run lacks the package, the classes around a nested one, and the suffix of a class with {@code @Configuration}. */
+    private boolean isOwn(String qualified) {
+        String name =
+                qualified.contains("$$") ? GENERATED_SUFFIX.matcher(qualified).replaceFirst("") : qualified;
         return name.endsWith("." + run.name()) || name.endsWith("$" + run.name()) || name.equals(run.name());
     }
 
@@ -162,7 +155,6 @@ public final class RunTransactions {
         if (ended != null) {
             ended.setCancellation(null);
             if (isCommitted) {
-                isInboxRolledBack = false;
                 ended.afterCommit.run();
             }
         }

@@ -131,9 +131,10 @@ class PostgresDataSourceTests extends DataSourceTestBase {
     private void awaitRenewal() {
         String expiry = "select max(expires_at)::text from inlay_cluster_members";
         String before = sql.queryForObject(expiry, String.class);
-        await().atMost(Calls.TIMEOUT).untilAsserted(() -> assertThat(sql.queryForObject(expiry, String.class))
-                .isNotNull()
-                .isNotEqualTo(before));
+        await().atMost(Calls.TIMEOUT)
+                .untilAsserted(() -> assertThat(sql.queryForObject(expiry, String.class))
+                        .isNotNull()
+                        .isNotEqualTo(before));
     }
 
     @Test
@@ -230,10 +231,11 @@ class PostgresDataSourceTests extends DataSourceTestBase {
     }
 
     private void awaitNoConnections() {
-        await().atMost(Calls.TIMEOUT).untilAsserted(() -> assertThat(
-                        sql.queryForList(
-                                "select query from pg_stat_activity where datname = current_database() and application_name = 'inlay'"))
-                .isEmpty());
+        await().atMost(Calls.TIMEOUT)
+                .untilAsserted(() -> assertThat(
+                                sql.queryForList(
+                                        "select query from pg_stat_activity where datname = current_database() and application_name = 'inlay'"))
+                        .isEmpty());
     }
 
     @Test

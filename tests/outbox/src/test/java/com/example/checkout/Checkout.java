@@ -22,6 +22,7 @@ import javax.sql.DataSource;
 import org.springframework.beans.factory.annotation.Autowired;
 import org.springframework.boot.autoconfigure.SpringBootApplication;
 import org.springframework.context.annotation.Import;
+import org.springframework.context.annotation.Lazy;
 import org.springframework.stereotype.Service;
 import org.springframework.transaction.annotation.Transactional;
 import org.springframework.util.function.ThrowingConsumer;
@@ -32,6 +33,17 @@ import reactor.core.publisher.Mono;
 @EnableStateRepositories
 @Import(Clients.class)
 class Checkout {
+
+    @Autowired
+    @Lazy
+    Till till;
+
+    /** Spring names the transaction after a generated subclass. */
+    @Durable(attempts = 2, backoff = "10ms")
+    @Transactional
+    public void taskOfConfiguration(Order order) throws IOException {
+        till.pay(order);
+    }
 
     record Order(String id, Ending ending) {
 

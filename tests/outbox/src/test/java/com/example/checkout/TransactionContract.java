@@ -49,6 +49,7 @@ abstract class TransactionContract {
     /** Who calls the method, other than the application itself. */
     enum Caller {
         TASK,
+        TASK_OF_CONFIGURATION,
         JOB,
         LISTENER,
         ACTIVITY;
@@ -56,6 +57,8 @@ abstract class TransactionContract {
         void submit(Instance app, Order order) {
             switch (this) {
                 case TASK -> app.jobs().enqueue(Checkout.Methods.class, methods -> methods.task(order));
+                case TASK_OF_CONFIGURATION ->
+                    app.jobs().enqueue(Checkout.class, checkout -> checkout.taskOfConfiguration(order));
                 case JOB -> app.jobs().schedule("order-" + order.id(), JobOptions.after(Duration.ZERO), order);
                 case LISTENER -> app.bean(BlockingPublishClient.class).publish("pubsub", "orders", order);
                 case ACTIVITY ->

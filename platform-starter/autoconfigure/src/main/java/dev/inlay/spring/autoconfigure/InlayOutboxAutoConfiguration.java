@@ -78,6 +78,11 @@ import org.springframework.transaction.support.ResourceTransactionManager;
 public class InlayOutboxAutoConfiguration {
 
     @Bean
+    static TransactionTracker inlayTransactionTracker() {
+        return new TransactionTracker();
+    }
+
+    @Bean
     @ConditionalOnMissingBean
     OutboxLifecycle inlayOutboxLifecycle(InlayProperties properties) {
         return new OutboxLifecycle(properties.shutdownGrace());
@@ -205,11 +210,6 @@ public class InlayOutboxAutoConfiguration {
     @ConditionalOnClass({DataSource.class, JdbcTransactionManager.class})
     @ConditionalOnBean(DataSource.class)
     static class JdbcConfiguration {
-
-        @Bean
-        static TransactionTracker inlayTransactionTracker() {
-            return new TransactionTracker();
-        }
 
         @Bean
         @Lazy

@@ -1,6 +1,6 @@
 package dev.inlay.spring.outbox;
 
-import dev.inlay.actor.Reminder;
+import dev.inlay.actor.Actor;
 import dev.inlay.binding.Binding;
 import dev.inlay.internal.call.ReturnStyle;
 import dev.inlay.internal.call.SupervisedRun;
@@ -13,6 +13,7 @@ import java.lang.reflect.Method;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 import org.springframework.aop.support.AopUtils;
+import org.springframework.core.annotation.AnnotatedElementUtils;
 import org.springframework.core.annotation.MergedAnnotations;
 import org.springframework.transaction.interceptor.DelegatingTransactionAttribute;
 import org.springframework.transaction.interceptor.RuleBasedTransactionAttribute;
@@ -30,7 +31,7 @@ record AttemptRollback(TransactionAttributeSource declared) implements Transacti
     /** A request of the web server can deliver to these. */
     private static final List<Class<? extends Annotation>> OF_ROUTES = List.of(Topic.class, Binding.class);
 
-    private static final List<Class<? extends Annotation>> OF_BEANS = List.of(Job.class, Durable.class, Reminder.class);
+    private static final List<Class<? extends Annotation>> OF_BEANS = List.of(Job.class, Durable.class);
 
     static void addTo(TransactionAspectSupport advice) {
         TransactionAttributeSource source = advice.getTransactionAttributeSource();
@@ -53,9 +54,11 @@ record AttemptRollback(TransactionAttributeSource declared) implements Transacti
                 : new DelegatingTransactionAttribute(attribute) {
                     @Override
                     public boolean rollbackOn(Throwable failure) {
-                        return failsAttempt(method, targetClass, failure)
-                                || attribute.rollbackOn(failure)
-                                || wouldLoseEvent(attribute, failure);
+                        if (failsAttempt(method, targetClass, failure) || attribute.rollbackOn(failure)) {
+                            return true;
+                        }
+                        protectInbox(attribute, failure);
+                        return false;
                     }
                 };
     }
@@ -69,27 +72,31 @@ record AttemptRollback(TransactionAttributeSource declared) implements Transacti
             return false;
         }
         Method called = AopUtils.getMostSpecificMethod(method, targetClass);
-        // No thread shows who has subscribed to a reactive method.
-        return isOfRun
-                || hasAny(called, OF_ROUTES)
-                || (ReturnStyle.of(called).isReactive() && hasAny(called, OF_BEANS));
+        if (hasAny(called, OF_ROUTES)
+                || (targetClass != null && AnnotatedElementUtils.hasAnnotation(targetClass, Actor.class))) {
+            return true;
+        }
+        // A direct call keeps the rules of the method. But no thread shows who has subscribed to a reactive method.
+        return hasAny(called, OF_BEANS) && (isOfRun || ReturnStyle.of(called).isReactive());
     }
 
-    /** Whether a service would commit its record in the inbox, so that the next delivery skips the event, and has not asked for that. */
-    private static boolean wouldLoseEvent(TransactionAttribute attribute, Throwable failure) {
+    /**
+     * Keeps a service from committing its record in the inbox after a checked exception, because the next delivery would skip the event.
+     * The commit fails with an unchecked exception, since a caller that catches the checked one relies on that commit.
+     */
+    private static void protectInbox(TransactionAttribute attribute, Throwable failure) {
         ThreadTransaction transaction = ThreadTransaction.current();
-        if (transaction == null
-                || !transaction.hasInboxRecord()
-                || (attribute instanceof RuleBasedTransactionAttribute rules
+        if (transaction != null
+                && transaction.hasInboxRecord()
+                && !(attribute instanceof RuleBasedTransactionAttribute rules
                         && rules.getRollbackRules().stream().anyMatch(rule -> rule.getDepth(failure) >= 0))
-                || !TransactionAspectSupport.currentTransactionStatus().isNewTransaction()) {
-            return false;
+                && TransactionAspectSupport.currentTransactionStatus().isNewTransaction()) {
+            transaction.refuseCommit(new IllegalStateException(
+                    "the transaction is rolled back, because it has recorded an event in the inbox and has ended with "
+                            + failure
+                            + " (cure: list that exception in rollbackFor; or in noRollbackFor, if the event counts as handled)",
+                    failure));
         }
-        SupervisedRun run = SupervisedRun.current();
-        if (run != null) {
-            run.transactions().noteInboxRollback();
-        }
-        return true;
     }
 
     private static boolean hasAny(Method method, List<Class<? extends Annotation>> annotations) {

@@ -31,6 +31,7 @@ final class ThreadTransaction implements TransactionSynchronization, PriorityOrd
     private boolean isCompleting;
     private boolean isCommitted;
     private boolean hasInboxRecord;
+    private @Nullable RuntimeException refusal;
 
     private ThreadTransaction(
             @Nullable DataSource dataSource, @Nullable Object entityManagerFactory, boolean isGlobal) {
@@ -108,12 +109,23 @@ final class ThreadTransaction implements TransactionSynchronization, PriorityOrd
         return hasInboxRecord;
     }
 
+    void refuseCommit(RuntimeException reason) {
+        refusal = reason;
+    }
+
     boolean isGlobal() {
         return isGlobal;
     }
 
     boolean isOf(DataSource candidate) {
         return candidate.equals(dataSource);
+    }
+
+    @Override
+    public void beforeCommit(boolean readOnly) {
+        if (refusal != null) {
+            throw refusal;
+        }
     }
 
     @Override

@@ -21,7 +21,9 @@ public final class TransactionTracker implements BeanPostProcessor, PriorityOrde
             TransactionListeners.add(
                     manager,
                     new Listener(
-                            JdbcDatabases.dataSource(manager).findAny().orElse(null),
+                            ConnectionPools.property(manager, "dataSource") instanceof DataSource source
+                                    ? source
+                                    : null,
                             ConnectionPools.property(manager, "entityManagerFactory"),
                             manager instanceof JtaTransactionManager));
         }

@@ -17,8 +17,13 @@ import org.junit.jupiter.api.Test;
 import org.springframework.boot.SpringBootConfiguration;
 import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
 import org.springframework.context.ConfigurableApplicationContext;
-import org.springframework.jdbc.datasource.DriverManagerDataSource;
-import org.springframework.jdbc.support.JdbcTransactionManager;
+import org.springframework.context.annotation.Bean;
+import org.springframework.transaction.PlatformTransactionManager;
+import org.springframework.transaction.TransactionDefinition;
+import org.springframework.transaction.support.AbstractPlatformTransactionManager;
+import org.springframework.transaction.support.DefaultTransactionStatus;
+import org.springframework.transaction.support.TransactionSynchronization;
+import org.springframework.transaction.support.TransactionSynchronizationManager;
 import org.springframework.transaction.support.TransactionTemplate;
 
 /** An application whose transactions are not those of a SQL database, as with MongoDB. */
@@ -26,7 +31,28 @@ class NoOutboxTests {
 
     @SpringBootConfiguration(proxyBeanMethods = false)
     @EnableAutoConfiguration
-    static class Application {}
+    static class Application {
+
+        /** Without a resource that Inlay knows. */
+        @Bean
+        PlatformTransactionManager transactionManager() {
+            return new AbstractPlatformTransactionManager() {
+                @Override
+                protected Object doGetTransaction() {
+                    return new Object();
+                }
+
+                @Override
+                protected void doBegin(Object transaction, TransactionDefinition definition) {}
+
+                @Override
+                protected void doCommit(DefaultTransactionStatus status) {}
+
+                @Override
+                protected void doRollback(DefaultTransactionStatus status) {}
+            };
+        }
+    }
 
     @Workflow
     static class Errand {
@@ -47,8 +73,7 @@ class NoOutboxTests {
             JobClient jobs = shop.getBean(JobClient.class);
             BlockingWorkflowClient workflows = shop.getBean(BlockingWorkflowClient.class);
             JobOptions later = JobOptions.after(Duration.ofDays(1));
-            TransactionTemplate foreign = new TransactionTemplate(
-                    new JdbcTransactionManager(new DriverManagerDataSource("jdbc:h2:mem:foreign")));
+            TransactionTemplate foreign = shop.getBean(TransactionTemplate.class);
 
             foreign.executeWithoutResult(status -> {
                 assertThatThrownBy(() -> events.publish("pubsub", "orders", "refused"))
@@ -63,9 +88,15 @@ class NoOutboxTests {
                 workflows.immediately().start(Errand.class, "immediate", Errand::run);
                 status.setRollbackOnly();
             });
-            events.publish("pubsub", "orders", "outside");
+            foreign.executeWithoutResult(status ->
+                    TransactionSynchronizationManager.registerSynchronization(new TransactionSynchronization() {
+                        @Override
+                        public void afterCommit() {
+                            events.publish("pubsub", "orders", "after the commit");
+                        }
+                    }));
 
-            assertThat(applications.broker.events()).containsExactly("immediate", "outside");
+            assertThat(applications.broker.events()).containsExactly("immediate", "after the commit");
             assertThat(jobs.blocking().list()).extracting(ScheduledJob::name).containsExactly("immediate");
             assertThat(workflows.get("immediate")).isNotNull();
             assertThat(workflows.get("refused")).isNull();

@@ -34,8 +34,9 @@ class RealStoreTests extends ShopFixture {
 
     @DynamicPropertySource
     static void file(DynamicPropertyRegistry properties) {
-        properties.add("inlay.components.statestore.metadata.connectionString", () -> folder.resolve("state.db")
-                .toString());
+        properties.add(
+                "inlay.components.statestore.metadata.connectionString",
+                () -> folder.resolve("state.db").toString());
     }
 
     @Test
@@ -47,7 +48,8 @@ class RealStoreTests extends ShopFixture {
 
         time.advance(Duration.ofDays(1));
 
-        assertThat(script.journal()).containsExactly("reminder 30M", "expired 30M", "deactivated 1H30M");
+        // The reminder has published an event, so the reminder of the actor's outbox follows ten seconds later.
+        assertThat(script.journal()).containsExactly("reminder 30M", "expired 30M", "deactivated 1H30M10S");
         assertThat(basket.add()).isEqualTo(1);
         faults.fail("statestore");
         assertThatThrownBy(() -> state.blocking().delete("order")).hasMessageContaining("unavailable");

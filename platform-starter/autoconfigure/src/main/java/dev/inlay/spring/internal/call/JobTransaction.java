@@ -19,7 +19,7 @@ import org.springframework.aop.framework.AopProxyUtils;
 import org.springframework.aop.scope.ScopedObject;
 
 /**
- * The call of a durable method inside of its transaction. Spring also commits after a checked exception, so the commit alone does not show
+ * The call of a durable method inside of its transaction. Spring also commits before a future is complete, so the commit alone does not show
  * that the job is done.
  */
 record JobTransaction(MethodInvocation call) implements MethodInvocation {

@@ -1,4 +1,4 @@
-package dev.inlay.spring.outbox;
+package com.example.foreign;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -8,14 +8,16 @@ import dev.inlay.job.JobOptions;
 import dev.inlay.job.ScheduledJob;
 import dev.inlay.pubsub.BlockingPublishClient;
 import dev.inlay.pubsub.PublishOptions;
+import dev.inlay.spring.test.TestEvents;
 import dev.inlay.workflow.BlockingWorkflowClient;
 import dev.inlay.workflow.Run;
 import dev.inlay.workflow.Workflow;
 import java.time.Duration;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.springframework.boot.SpringBootConfiguration;
+import org.springframework.boot.WebApplicationType;
 import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
+import org.springframework.boot.builder.SpringApplicationBuilder;
 import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.annotation.Bean;
 import org.springframework.transaction.PlatformTransactionManager;
@@ -28,6 +30,14 @@ import org.springframework.transaction.support.TransactionTemplate;
 
 /** An application whose transactions are not those of a SQL database, as with MongoDB. */
 class NoOutboxTests {
+
+    /** Of both generations of Spring Boot; it ignores names that do not exist. */
+    private static final String DATABASES = String.join(
+            ",",
+            "org.springframework.boot.autoconfigure.r2dbc.R2dbcAutoConfiguration",
+            "org.springframework.boot.r2dbc.autoconfigure.R2dbcAutoConfiguration",
+            "org.springframework.boot.autoconfigure.jdbc.DataSourceAutoConfiguration",
+            "org.springframework.boot.jdbc.autoconfigure.DataSourceAutoConfiguration");
 
     @SpringBootConfiguration(proxyBeanMethods = false)
     @EnableAutoConfiguration
@@ -63,12 +73,13 @@ class NoOutboxTests {
 
     @Test
     void a_call_that_no_rollback_could_take_back_needs_immediately() {
-        try (Applications applications = new Applications()) {
-            ConfigurableApplicationContext shop = applications.start(
-                    Application.class,
-                    Stream.of(Applications.WITHOUT_R2DBC
-                            + ",org.springframework.boot.autoconfigure.jdbc.DataSourceAutoConfiguration"
-                            + ",org.springframework.boot.jdbc.autoconfigure.DataSourceAutoConfiguration"));
+        try (ConfigurableApplicationContext shop = new SpringApplicationBuilder(Application.class)
+                .web(WebApplicationType.NONE)
+                .properties(
+                        "spring.application.name=shop",
+                        "spring.main.banner-mode=off",
+                        "spring.autoconfigure.exclude=" + DATABASES)
+                .run()) {
             BlockingPublishClient events = shop.getBean(BlockingPublishClient.class);
             JobClient jobs = shop.getBean(JobClient.class);
             BlockingWorkflowClient workflows = shop.getBean(BlockingWorkflowClient.class);
@@ -96,7 +107,8 @@ class NoOutboxTests {
                         }
                     }));
 
-            assertThat(applications.broker.events()).containsExactly("immediate", "after the commit");
+            assertThat(shop.getBean(TestEvents.class).published("pubsub", "orders", String.class))
+                    .containsExactly("immediate", "after the commit");
             assertThat(jobs.blocking().list()).extracting(ScheduledJob::name).containsExactly("immediate");
             assertThat(workflows.get("immediate")).isNotNull();
             assertThat(workflows.get("refused")).isNull();

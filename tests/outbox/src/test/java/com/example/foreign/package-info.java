@@ -1,0 +1,4 @@
+@NullUnmarked
+package com.example.foreign;
+
+import org.jspecify.annotations.NullUnmarked;

@@ -104,7 +104,9 @@ record Behaviour(Notes notes, StateClient state) {
         probe.hasLearned = awaitStop.getAsBoolean();
         probe.cleanUpFailure = catchThrowable(() -> {
             if (!probe.repeated.await(CLEAN_UP.toMillis(), TimeUnit.MILLISECONDS)) {
-                assertThat(state.blocking().get("absent", String.class)).isEmpty();
+                // The stop cancels the statements of the transaction.
+                assertThat(state.immediately().blocking().get("absent", String.class))
+                        .isEmpty();
             }
         });
         probe.hasEnded = true;

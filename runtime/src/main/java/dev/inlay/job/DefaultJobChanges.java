@@ -34,8 +34,7 @@ record DefaultJobChanges(DefaultJobClient immediate, TimeSource time) implements
     @Override
     public JobClient client(JobOutbox outbox, TaskSink.Source transactions) {
         Mono<TaskSink> ofTurn = Mono.deferContextual(subscriber -> Mono.justOrEmpty(TurnMessages.of(subscriber)))
-                .map(turn -> sinkOf((topic, change) ->
-                        Mono.fromRunnable(() -> turn.accept(change.get())).thenReturn(true)));
+                .map(turn -> sinkOf(JobOutbox.ofTurn(turn)));
         return new TransactionalJobClient(immediate, outbox, transactions, ofTurn, time);
     }
 

@@ -14,6 +14,9 @@ import reactor.core.scheduler.Schedulers;
 /** Waits for the results of a {@link LockClient}. */
 record DefaultBlockingLockClient(LockClient client) implements BlockingLockClient {
 
+    private static final String CALL = "a call for a lock";
+    private static final String REACTIVE_CLIENT = "LockClient";
+
     @Override
     public <T extends @Nullable Object> T withLock(
             String resource, Duration maxWait, Function<BlockingHeldLock, T> work) {
@@ -51,7 +54,7 @@ record DefaultBlockingLockClient(LockClient client) implements BlockingLockClien
     }
 
     private static <T> @Nullable T await(Mono<T> call) {
-        return BlockingCalls.await(call, "a call for a lock", "LockClient");
+        return BlockingCalls.await(call, CALL, REACTIVE_CLIENT);
     }
 
     private record Held(HeldLock lock) implements BlockingHeldLock {
@@ -86,14 +89,7 @@ record DefaultBlockingLockClient(LockClient client) implements BlockingLockClien
 
         /** Listeners commonly interrupt the holder, which must not keep it from releasing. */
         boolean release() {
-            boolean isInterrupted = Thread.interrupted();
-            try {
-                return Objects.requireNonNull(await(lock.release()));
-            } finally {
-                if (isInterrupted) {
-                    Thread.currentThread().interrupt();
-                }
-            }
+            return Objects.requireNonNull(BlockingCalls.awaitDespiteInterrupt(lock.release(), CALL, REACTIVE_CLIENT));
         }
     }
 }

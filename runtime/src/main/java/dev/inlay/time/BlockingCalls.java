@@ -32,4 +32,16 @@ public final class BlockingCalls {
             throw Exceptions.propagate(Exceptions.unwrap(e));
         }
     }
+
+    /** Like {@link #await}, for a clean-up that an interrupted thread must still do. The interrupt stays set. */
+    public static <T> @Nullable T awaitDespiteInterrupt(Mono<T> call, String what, String client) {
+        boolean isInterrupted = Thread.interrupted();
+        try {
+            return await(call, what, client);
+        } finally {
+            if (isInterrupted) {
+                Thread.currentThread().interrupt();
+            }
+        }
+    }
 }

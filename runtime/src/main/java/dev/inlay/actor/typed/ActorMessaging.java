@@ -3,6 +3,7 @@ package dev.inlay.actor.typed;
 import dev.inlay.internal.call.StoredContext;
 import dev.inlay.job.JobClient;
 import dev.inlay.job.internal.JobChanges;
+import dev.inlay.job.internal.JobOutbox;
 import dev.inlay.pubsub.EventPreparation;
 import dev.inlay.pubsub.PublishClient;
 import dev.inlay.pubsub.PublishRequest;
@@ -33,9 +34,7 @@ record ActorMessaging(Function<Class<?>, Object> clients, StoredContext context,
 
     /** @param turn gets the changes */
     JobClient jobClient(Consumer<PublishRequest> turn) {
-        return client(JobChanges.class)
-                .client((topic, change) ->
-                        Mono.fromRunnable(() -> turn.accept(change.get())).thenReturn(true));
+        return client(JobChanges.class).client(JobOutbox.ofTurn(turn));
     }
 
     /** Sends what one of these clients has given to a turn. */

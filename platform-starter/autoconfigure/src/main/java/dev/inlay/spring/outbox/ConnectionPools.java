@@ -109,6 +109,11 @@ final class ConnectionPools {
                 : source.getClass().getName().startsWith("org.springframework.") && isPlain(target);
     }
 
+    /** That of a transaction manager, or null if the manager has none. */
+    static @Nullable DataSource dataSourceOf(Object manager) {
+        return property(manager, "dataSource") instanceof DataSource source ? source : null;
+    }
+
     static @Nullable Object property(Object owner, String name) {
         BeanWrapper properties = PropertyAccessorFactory.forBeanPropertyAccess(owner);
         try {

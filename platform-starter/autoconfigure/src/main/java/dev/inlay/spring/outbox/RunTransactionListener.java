@@ -30,7 +30,7 @@ record RunTransactionListener(@Nullable JdbcRunTransactions jdbc) implements Tra
                 TransactionListeners.add(
                         manager,
                         new RunTransactionListener(
-                                ConnectionPools.property(manager, "dataSource") instanceof DataSource source
+                                ConnectionPools.dataSourceOf(manager) instanceof DataSource source
                                         ? new JdbcRunTransactions(
                                                 source, ConnectionPools.property(manager, "entityManagerFactory"))
                                         : null));

@@ -54,15 +54,8 @@ final class ThreadParticipation implements TransactionSynchronization {
         }
         hasEnded = true;
         // The interrupt of a stopped run must not keep the participant from cleaning up.
-        boolean isInterrupted = Thread.interrupted();
-        try {
-            BlockingCalls.await(
-                    participant.ended(status == STATUS_COMMITTED), "the end of a JDBC transaction", "R2DBC");
-        } finally {
-            if (isInterrupted) {
-                Thread.currentThread().interrupt();
-            }
-        }
+        BlockingCalls.awaitDespiteInterrupt(
+                participant.ended(status == STATUS_COMMITTED), "the end of a JDBC transaction", "R2DBC");
     }
 
     @Override

@@ -21,9 +21,7 @@ public final class TransactionTracker implements BeanPostProcessor, PriorityOrde
             TransactionListeners.add(
                     manager,
                     new Listener(
-                            ConnectionPools.property(manager, "dataSource") instanceof DataSource source
-                                    ? source
-                                    : null,
+                            ConnectionPools.dataSourceOf(manager),
                             ConnectionPools.property(manager, "entityManagerFactory"),
                             manager instanceof JtaTransactionManager));
         }

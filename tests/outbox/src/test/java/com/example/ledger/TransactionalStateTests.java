@@ -625,6 +625,19 @@ class TransactionalStateTests {
     }
 
     @ParameterizedTest(autoCloseArguments = false)
+    @MethodSource("ledgers")
+    void a_new_transaction_cannot_take_the_lock_that_the_suspended_one_keeps(RunningLedger ledger) {
+        LockClient locks = ledger.bean(LockClient.class);
+        Mono<Long> token =
+                ledger.onOwnThread(locks.withLock("kept", Duration.ZERO, lock -> Mono.just(lock.fencingToken())));
+        Mono<Boolean> inner = ledger.inTransaction(
+                new DefaultTransactionDefinition(TransactionDefinition.PROPAGATION_REQUIRES_NEW),
+                ledger.onOwnThread(locks.tryLock("kept").hasElement()));
+
+        assertThat(ledger.inTransaction(token.then(inner)).block(LIMIT)).isFalse();
+    }
+
+    @ParameterizedTest(autoCloseArguments = false)
     @MethodSource("onPostgres")
     void the_loss_of_a_lock_prevents_the_commit(RunningLedger ledger) {
         Mono<Void> lose = ledger.onOwnThread(ledger.bean(LockClient.class)

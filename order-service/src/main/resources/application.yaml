@@ -10,7 +10,7 @@ spring:
       # The web server has finished its requests by then.
       shutdown-quiet-period: 0s
   # With spring.data.redis.host, orders are stored in that Redis; without, in a file.
-  # Several instances need inlay.cluster.store: redis, or postgresql with spring.datasource.url.
+  # Several instances need inlay.cluster.store: redis, or a DataSource for PostgreSQL.
   data:
     redis:
       repositories:

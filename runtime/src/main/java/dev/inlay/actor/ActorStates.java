@@ -104,7 +104,7 @@ final class ActorStates {
     ActorStates(AppIdentity app, ActorStateAccess store, boolean isPlaced) {
         this.cure = isPlaced
                 ? ""
-                : " (cure: several instances need inlay.cluster.store, or sidecars a placement service in"
+                : " (cure: several instances need a cluster, or sidecars a placement service in"
                         + " --placement-host-address)";
         this.app = app;
         this.store = store;

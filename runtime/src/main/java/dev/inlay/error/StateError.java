@@ -12,8 +12,8 @@ public enum StateError implements ErrorCode {
      * <p>If yours is missing, check that {@code --resources-path} (starter: {@code inlay.resources-paths}) names the
      * folder of its manifest, and that {@code scopes} in the manifest is empty or lists the app id.
      *
-     * <p>With the starter, an application without a state store keeps its state in a file, but not in a cluster and not
-     * with {@code inlay.state.embedded=false}: see {@code docs/starter.md}.
+     * <p>With the starter, a deployed application has a default store only if the class of a bean shows that it stores something. If
+     * it gets its clients in another way, set {@code inlay.cluster.store}: see {@code docs/starter.md}.
      */
     STORE_NOT_CONFIGURED(
             "ERR_STATE_STORE_NOT_CONFIGURED",

@@ -39,6 +39,7 @@ record EnvironmentPlanner(Map<String, String> inherited, LocalPorts ports) {
         AppEnvironment embedded = environment
                 .copy()
                 .optional("INLAY_APP_ID", keepsOwnId ? null : appId)
+                .optional("INLAY_DEVELOPMENT", "true")
                 .optional("INLAY_RUN_REPLACES_SIDECAR", hasSidecar ? "true" : null)
                 .port("INLAY_INTERNAL_GRPC_PORT", app.port(Setting.DAPR_INTERNAL_GRPC_PORT))
                 .resources(resources)

@@ -12,6 +12,7 @@ import org.springframework.beans.factory.ListableBeanFactory;
 import org.springframework.boot.SpringBootConfiguration;
 import org.springframework.boot.context.properties.source.InvalidConfigurationPropertyValueException;
 import org.springframework.core.env.Environment;
+import org.springframework.util.ClassUtils;
 import org.springframework.util.StringUtils;
 
 /** Determines the app id and the namespace of the application. */
@@ -63,6 +64,20 @@ public final class AppIdentityResolver {
                     "An app id must consist of letters, digits, '-' and '_'. Set inlay.app-id to a valid app id.");
         }
         return appId;
+    }
+
+    /** Whether the app id is not derived from the main class, even without {@code inlay.app-id}. */
+    public static boolean hasName(Environment environment) {
+        return firstText(environment.getProperty("spring.application.name"), environment.getProperty("APP_ID")) != null;
+    }
+
+    /** The class with {@code @SpringBootApplication}; null if there is none. */
+    public static @Nullable Class<?> mainClass(ListableBeanFactory beans) {
+        return Stream.of(beans.getBeanNamesForAnnotation(SpringBootConfiguration.class))
+                .findFirst()
+                .map(beans::getType)
+                .map(ClassUtils::getUserClass)
+                .orElse(null);
     }
 
     private String mainClassName() {

@@ -85,7 +85,7 @@ final class ClassPreloadListener implements ApplicationListener<SpringApplicatio
         if (!StartProperties.mayKeepPortClosed(environment)) {
             lists.add(PORT_LIST);
         }
-        boolean usesFiles = !environment.containsProperty("inlay.cluster.store");
+        boolean usesFiles = !StartProperties.mayHaveCluster(environment);
         background.execute(() -> preload(lists, usesFiles));
     }
 

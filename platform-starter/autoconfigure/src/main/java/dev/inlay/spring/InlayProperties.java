@@ -19,6 +19,8 @@ import org.springframework.util.unit.DataSize;
  * @param isolated Whether to run without contact to other applications: the default state store is in memory, calls to
  *     and from other applications are disabled, and no ports are opened for them. Defaults to true in tests, otherwise
  *     to false.
+ * @param development Whether the application runs in development, where it may keep its data in local files, also in a container. Defaults
+ *     to true in tests, under inlay run, and if a build tool or an IDE starts the application, but not on a cloud platform.
  * @param appId App id under which other applications call this one. Defaults to spring.application.name, then to the
  *     environment variable APP_ID, then to the name of the main class.
  * @param namespace Namespace of the application. Defaults to the environment variable NAMESPACE.
@@ -37,7 +39,7 @@ import org.springframework.util.unit.DataSize;
  *     variable DAPR_INTERNAL_GRPC_PORT, then to 50002 if inlay.api.enabled or inlay.kubernetes.enabled is set,
  *     otherwise to 0.
  * @param hostAddress Address to register for calls from other instances; auto to detect the address of this host in its
- *     network. Defaults to the environment variable DAPR_HOST_IP, then to auto if inlay.cluster.store is set, otherwise
+ *     network. Defaults to the environment variable DAPR_HOST_IP, then to auto in a cluster, otherwise
  *     to 127.0.0.1, which only applications on this machine can reach.
  * @param api Settings of Dapr's HTTP and gRPC API, served for clients outside of the application.
  * @param kubernetes Settings of the connection to the control plane in Kubernetes.
@@ -45,7 +47,8 @@ import org.springframework.util.unit.DataSize;
  * @param shutdownGrace Maximum time to wait for active calls to complete on shutdown.
  * @param healthTimeout Maximum time to wait for the health check of a component.
  * @param shutdownDelay Time for which the application keeps serving before it shuts down. Each HTTP response closes its
- *     connection during this time, so that clients move to other instances. In Kubernetes the injector sets it.
+ *     connection during this time, so that clients move to other instances. Defaults to 2s for a web application in a deployed
+ *     container, otherwise to 0s. With a control plane, the injector sets it.
  * @param jsonMapper Mapper that writes state, events, calls and job data: application for the one with the spring.jackson
  *     settings, or standard for Inlay's own. If it is set, what the other has written is read as well. Defaults to
  *     application if the application has a mapper or a web stack of its own, otherwise to standard.
@@ -59,6 +62,7 @@ import org.springframework.util.unit.DataSize;
 public record InlayProperties(
         @DefaultValue("true") boolean enabled,
         @DefaultValue("false") boolean isolated,
+        @Nullable Boolean development,
         @Nullable String appId,
         @Nullable String namespace,
         @DefaultValue List<String> resourcesPaths,
@@ -76,9 +80,9 @@ public record InlayProperties(
         @DefaultValue Api api,
         @DefaultValue Kubernetes kubernetes,
         @DefaultValue("4MB") DataSize maxBodySize,
-        @DefaultValue("5s") Duration shutdownGrace,
+        @DefaultValue("15s") Duration shutdownGrace,
         @DefaultValue("2s") Duration healthTimeout,
-        @DefaultValue("0s") Duration shutdownDelay,
+        @Nullable Duration shutdownDelay,
         @Nullable Mapper jsonMapper,
         @DefaultValue Cluster cluster,
         @DefaultValue Workflows workflows,
@@ -116,10 +120,10 @@ public record InlayProperties(
      * Settings of the state building block.
      *
      * @param defaultStore Name of the component that the StateClient bean uses. If no component with this name is
-     *     configured, the database of inlay.cluster.store is used, then the application's Redis connection, otherwise the
+     *     configured, the database of the cluster is used, then the application's Redis connection, otherwise the
      *     embedded store.
      * @param embedded Whether to use the embedded store, an SQLite file, if no other store is configured. Defaults to
-     *     true, but to false in Kubernetes, where the file would be lost with the pod.
+     *     true, but to false in a deployed container, whose files can be lost. With true, a DataSource forms no cluster.
      * @param path File of the embedded store. Defaults to a file for each app id in ~/.inlay/state.
      * @param metadata Settings that all stores have, such as outboxPublishTopic, for the default store. They do not apply if
      *     a component with its name is configured.
@@ -137,7 +141,7 @@ public record InlayProperties(
      * Settings of publish/subscribe.
      *
      * @param embedded Whether to use the embedded broker, an SQLite file that all applications of a user share, if no component
-     *     with the name pubsub is configured. Defaults to true, but to false in Kubernetes.
+     *     with the name pubsub is configured. Defaults to true, but to false in a deployed container.
      * @param listener Settings of all methods with @Topic.
      * @param listeners Settings by the id of a @Topic, which defaults to the name of its topic. They override those of all
      *     methods.
@@ -188,24 +192,23 @@ public record InlayProperties(
      * Settings of actors.
      *
      * @param placementAddress Host and port of the placement service, several separated by commas. By default all actors are
-     *     in this process, or in the cluster of inlay.cluster.store; in Kubernetes, the injector sets the address.
+     *     in this process, or in its cluster; in Kubernetes, the injector sets the address.
      * @param schedulerAddress Host and port of the scheduler, which keeps jobs and reminders, several separated by commas. By
-     *     default this process keeps them in the state store, or the cluster of inlay.cluster.store in its database; in Kubernetes, the injector sets the address.
+     *     default this process keeps them in the state store, or its cluster in the database; in Kubernetes, the injector sets the address.
      * @param idleTimeout Time without calls after which an actor is released from memory, unless its class or type has another
      *     one.
      * @param drainTimeout Maximum time for calls in progress when actors move away from an instance that stops, unless their class or type
      *     has another one.
      * @param types Settings by actor type. They override those of the annotation.
-     * @param callTimeout Maximum time for a call, reminder or timer of an actor, unless its class or type has another one. No
-     *     limit by default.
+     * @param callTimeout Maximum time for a call, reminder or timer of an actor, unless its class or type has another one; 0 for no limit.
      */
     public record Actors(
             @Nullable String placementAddress,
             @Nullable String schedulerAddress,
             @DefaultValue("60m") Duration idleTimeout,
-            @DefaultValue("2s") Duration drainTimeout,
+            @DefaultValue("7s") Duration drainTimeout,
             @DefaultValue Map<String, ActorSettings> types,
-            @Nullable Duration callTimeout) {}
+            @DefaultValue("30s") Duration callTimeout) {}
 
     /**
      * Settings of an actor type.
@@ -223,7 +226,8 @@ public record InlayProperties(
      * Settings of the cluster that several instances form through their database.
      *
      * @param store Database through which instances form a cluster: the application's postgresql, mysql (also for MariaDB) or redis. It also becomes the
-     *     default for state, events and locks. No cluster by default.
+     *     default for state, events and locks. Defaults to the PostgreSQL, MySQL or MariaDB of the application's DataSource, if the application stores
+     *     anything; none for no cluster.
      * @param lease Time after which an instance that has become silent loses its actors to the others. At least 1s.
      * @param sslBundle Name of the SSL bundle with which instances authenticate each other and encrypt their calls. By default, they
      *     use keys from the database.
@@ -235,9 +239,9 @@ public record InlayProperties(
      *     the one that creates the tables. A refused login is repeated for only 7 seconds, unless this time is above the default.
      * @param role What this instance does in the cluster. A client hosts no actors, workflows, activities, jobs, listeners or input
      *     bindings: the work that it starts runs in the other instances.
-     * @param moveFrom Where the application had its data before it had this cluster: in the default file, or in its redis. The first
-     *     instance copies state, actors, workflows, jobs and waiting events into the cluster before it starts, once. Nothing is moved
-     *     by default.
+     * @param moveFrom Where the application had its data before it had this cluster: in the default file, in each-file of several replicas, or
+     *     in its redis; none to start without that data. One instance copies state, actors, workflows, jobs and waiting events before it
+     *     starts. By default, a file moves into a cluster that has no data of the application, and other data stops the start.
      * @param calls How the calls of actors and workflows travel between the instances: over the network, through the database, or, with auto,
      *     through the database only where connections fail. With database, no internal port opens. Defaults to auto, but to network with Redis.
      */
@@ -275,7 +279,11 @@ public record InlayProperties(
             /** The SQLite files in {@code ~/.inlay}, or that of {@code inlay.state.path}. */
             FILE,
             /** The Redis of {@code spring.data.redis}. */
-            REDIS
+            REDIS,
+            /** The files of several replicas, one after the other. */
+            EACH_FILE,
+            /** Nowhere: the data in the former stores is not needed. */
+            NONE
         }
 
         /** The databases that can keep a cluster. */
@@ -285,7 +293,9 @@ public record InlayProperties(
             /** That of {@code spring.data.redis}. */
             REDIS,
             /** The MySQL or MariaDB of {@code spring.datasource}. */
-            MYSQL
+            MYSQL,
+            /** No cluster, although the application has such a database. */
+            NONE
         }
     }
 

@@ -1,6 +1,7 @@
 package dev.inlay.spring;
 
 import dev.inlay.annotation.InternalApi;
+import dev.inlay.internal.sql.SqlProduct;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 import org.springframework.boot.context.properties.bind.DefaultValue;
@@ -30,13 +31,24 @@ public record StartProperties(
     static boolean mayKeepPortClosed(Environment environment) {
         try {
             String port = environment.getProperty("inlay.start.port");
-            return (port == null
-                            ? environment.containsProperty("inlay.cluster.store")
-                            : !port.strip().equalsIgnoreCase("always"))
+            return (port == null ? mayHaveCluster(environment) : !port.strip().equalsIgnoreCase("always"))
                     || "database".equalsIgnoreCase(environment.getProperty("inlay.cluster.calls"));
         } catch (IllegalArgumentException unresolvedPlaceholder) {
             // A source that Spring reads later may have its value.
             return false;
+        }
+    }
+
+    /** The same kind of guess. */
+    static boolean mayHaveCluster(Environment environment) {
+        try {
+            String store = environment.getProperty("inlay.cluster.store");
+            String url = environment.getProperty("spring.datasource.url", "");
+            return store == null
+                    ? SqlProduct.POSTGRESQL.hasUrl(url) || SqlProduct.MYSQL.hasUrl(url)
+                    : !store.equalsIgnoreCase("none");
+        } catch (IllegalArgumentException unresolvedPlaceholder) {
+            return true;
         }
     }
 

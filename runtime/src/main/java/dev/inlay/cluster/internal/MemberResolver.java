@@ -159,7 +159,7 @@ final class MemberResolver implements NameResolver {
     public String describe(String appId, String namespace) {
         return describe()
                 + (instancesOf(appId, namespace).isEmpty()
-                        ? ""
+                        ? " (cure for an application with another database or none: inlay.cluster.store=none in both)"
                         : "; service invocation needs a network between the instances");
     }
 }

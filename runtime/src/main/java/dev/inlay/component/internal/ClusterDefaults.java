@@ -3,7 +3,7 @@ package dev.inlay.component.internal;
 import dev.inlay.component.ResourceSource;
 import java.time.Duration;
 
-/** The components that {@code inlay.cluster.store} defines. Their init timeout is long although no user has asked for that. */
+/** The default components of a cluster. Their init timeout is long although no user has asked for that. */
 public final class ClusterDefaults {
 
     /** The source of their manifests. */

@@ -5,10 +5,12 @@ import java.io.InputStream;
 import java.lang.classfile.ClassFile;
 import java.lang.classfile.ClassModel;
 import java.lang.classfile.MethodModel;
+import java.lang.classfile.constantpool.Utf8Entry;
 import java.lang.reflect.AccessFlag;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.StreamSupport;
 import org.slf4j.LoggerFactory;
 
 /**
@@ -50,6 +52,19 @@ public final class ClassFiles {
             LoggerFactory.getLogger(ClassFiles.class).debug("The class file of {} cannot be read", internalName, e);
             return List.of();
         }
+    }
+
+    /**
+     * The texts of the constant pool: strings, and the names and signatures of all that the class refers to.
+     *
+     * @throws IllegalArgumentException if the file is malformed
+     */
+    public static List<String> constantsOf(Class<?> type) throws IOException {
+        return parse(type).stream()
+                .flatMap(model -> StreamSupport.stream(model.constantPool().spliterator(), false))
+                .filter(Utf8Entry.class::isInstance)
+                .map(entry -> ((Utf8Entry) entry).stringValue())
+                .toList();
     }
 
     /** Such as {@code java/util/Map$Entry}. */

@@ -49,6 +49,8 @@ public final class ChildProcess implements AutoCloseable {
                 .directory(new File(String.valueOf(file.getParent())))
                 .redirectErrorStream(true)
                 .redirectOutput(file.toFile());
+        // A jar that a test starts may keep its data in files, although the build runs in a container.
+        builder.environment().put("INLAY_DEVELOPMENT", "true");
         builder.environment().putAll(environment);
         try {
             ChildProcess child = new ChildProcess(builder.start(), file);

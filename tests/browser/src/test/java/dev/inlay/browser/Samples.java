@@ -62,6 +62,7 @@ final class Samples implements AutoCloseable {
                 .redirectInput(new File("/dev/null"))
                 .redirectOutput(output.toFile());
         builder.environment().put("HOME", home.toString());
+        builder.environment().put("INLAY_DEVELOPMENT", "true");
         if (command.contains("--url")) {
             builder.environment().put("INLAY_DASHBOARD_TOKEN", RefundService.TOKEN);
         }

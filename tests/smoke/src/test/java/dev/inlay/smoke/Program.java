@@ -40,6 +40,7 @@ final class Program implements AutoCloseable {
         Map<String, String> environment = new HashMap<>(System.getenv());
         environment.keySet().retainAll(INHERITED_VARIABLES);
         environment.put("HOME", home.toString());
+        environment.put("INLAY_DEVELOPMENT", "true");
         return environment;
     }
 

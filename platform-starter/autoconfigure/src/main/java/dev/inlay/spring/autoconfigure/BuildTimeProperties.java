@@ -30,10 +30,8 @@ final class BuildTimeProperties implements InitializingBean {
             "inlay.invoke.serve", true,
             "inlay.outbox.enabled", true,
             "inlay.api.enabled", false,
-            "inlay.cluster.store", false,
             "inlay.isolated", false,
-            "inlay.kubernetes.enabled", false,
-            "inlay.shutdown-delay", false);
+            "inlay.kubernetes.enabled", false);
 
     private final Set<String> onInBuild;
     private final Environment environment;

@@ -7,12 +7,11 @@ import dev.inlay.lock.internal.LazyLockStore;
 import dev.inlay.spring.InlayProperties;
 import dev.inlay.spring.InlayProperties.Cluster.Store;
 import dev.inlay.spring.health.ComponentHealthCheck;
-import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.TreeMap;
 
-/** The components that {@code inlay.cluster.store} puts into its database. */
+/** The components that a cluster has in its database. */
 record ClusterComponents(Store store, InlayProperties properties) {
 
     /** The value of the property, and the last part of each type. */
@@ -23,10 +22,6 @@ record ClusterComponents(Store store, InlayProperties properties) {
     /** The one with the members, keys and jobs. */
     ComponentManifest cluster() {
         return manifest(ComponentHealthCheck.CLUSTER, "cluster", "v1", metadata());
-    }
-
-    List<ComponentManifest> defaults() {
-        return List.of(stateStore(), broker(), lockStore());
     }
 
     ComponentManifest stateStore() {

@@ -3,12 +3,11 @@ package dev.inlay.spring.autoconfigure;
 import dev.inlay.InlayRuntime;
 import dev.inlay.InlayRuntimes;
 import dev.inlay.cluster.ClusterSettings;
+import dev.inlay.cluster.internal.move.DataLocationException;
 import dev.inlay.component.AppIdentity;
 import dev.inlay.component.ComponentFactory;
 import dev.inlay.component.ComponentManifest;
-import dev.inlay.component.ComponentMetadata;
 import dev.inlay.component.InvalidComponentException;
-import dev.inlay.component.MetadataItem;
 import dev.inlay.component.internal.PostgresUrl;
 import dev.inlay.component.redis.RedisConnectionSettings;
 import dev.inlay.internal.sql.SqlProduct;
@@ -19,7 +18,6 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Locale;
 import java.util.stream.Stream;
-import org.jspecify.annotations.Nullable;
 import org.springframework.boot.context.properties.source.InvalidConfigurationPropertyValueException;
 import org.springframework.boot.ssl.SslBundles;
 import org.springframework.context.ApplicationContext;
@@ -39,12 +37,15 @@ final class ClusterConfigurer {
     private final RuntimePropertiesMapper mapper;
     private final ClusterComponents components;
     private final List<ComponentManifest> configured;
+    private final StoreChoice choice;
 
-    ClusterConfigurer(Store store, InlayProperties properties, AppIdentity app, ApplicationContext context) {
+    ClusterConfigurer(
+            Store store, StoreChoice choice, InlayProperties properties, AppIdentity app, ApplicationContext context) {
+        this.choice = choice;
         this.properties = properties;
         this.app = app;
         this.context = context;
-        this.mapper = new RuntimePropertiesMapper(properties, context.getEnvironment());
+        this.mapper = new RuntimePropertiesMapper(properties, context.getEnvironment(), choice);
         this.components = new ClusterComponents(store, properties);
         this.configured = mapper.configuredComponents(app);
     }
@@ -69,6 +70,7 @@ final class ClusterConfigurer {
             case POSTGRESQL -> checkPostgres(hasLibrary);
             case MYSQL -> checkMySql(hasLibrary);
             case REDIS -> checkRedis(hasLibrary);
+            case NONE -> throw new IllegalStateException("there is no cluster");
         }
         if (mapper.isClusterMember()) {
             checkActorStore();
@@ -80,7 +82,10 @@ final class ClusterConfigurer {
                 : null;
         builder.cluster(new ClusterSettings(cluster, settings.lease(), keys, mapper.isClusterClient(), calls()))
                 .leaveCluster(!mapper.isClusterMember());
-        components.defaults().forEach(builder::defaultComponent);
+        builder.defaultComponent(components.stateStore()).defaultComponent(components.lockStore());
+        if (!choice.isAutomatic() || !Boolean.TRUE.equals(properties.pubsub().embedded())) {
+            builder.defaultComponent(components.broker());
+        }
     }
 
     private ClusterSettings.Calls calls() {
@@ -166,7 +171,7 @@ final class ClusterConfigurer {
 
     /** An actor that moves to another instance would not find its state there. */
     private void checkActorStore() {
-        ComponentManifest store = actorStore(configured);
+        ComponentManifest store = mapper.actorStore(configured);
         if (store == null && mapper.hasStatePath()) {
             throw invalid(
                     "inlay.state.path keeps the state of actors in a local file, which other instances cannot use. Set"
@@ -180,36 +185,37 @@ final class ClusterConfigurer {
         }
     }
 
-    private @Nullable ComponentManifest actorStore(List<ComponentManifest> among) {
-        String name = properties.state().defaultStore();
-        return among.stream()
-                .filter(ClusterConfigurer::isActorStore)
-                .findFirst()
-                .or(() ->
-                        among.stream().filter(each -> each.name().equals(name)).findFirst())
-                .orElse(null);
+    private RuntimeException invalid(String reason) {
+        return choice.isAutomatic()
+                ? new DataLocationException(
+                        "Inlay keeps its data in the application's database, but cannot use it.",
+                        reason + "\n" + StoreChoice.NO_CLUSTER)
+                : new InvalidConfigurationPropertyValueException("inlay.cluster.store", components.database(), reason);
     }
 
-    private static boolean isActorStore(ComponentManifest component) {
-        return component.metadata().stream()
-                .anyMatch(item -> item instanceof MetadataItem.Value field
-                        && field.name().equalsIgnoreCase("actorStateStore")
-                        && ComponentMetadata.isTrue(field.value()));
-    }
-
-    private InvalidConfigurationPropertyValueException invalid(String reason) {
-        return new InvalidConfigurationPropertyValueException("inlay.cluster.store", components.database(), reason);
-    }
-
-    /** Moves the data of the former default stores into the cluster, if the properties say so. Blocks. */
-    void moveData(InlayRuntime runtime, List<ComponentFactory> factories) {
+    /** Moves the data of the former default stores into the cluster, or refuses to start beside it. Blocks. */
+    void takeOverData(InlayRuntime runtime, List<ComponentFactory> factories) {
+        String inRedis = properties.state().defaultStore() + " (state.redis";
+        boolean isStateInRedis = runtime.components().stream()
+                .anyMatch(status -> status.displayName().startsWith(inRedis));
+        FormerStores former = new FormerStores(
+                properties,
+                new LocalFiles(properties, mapper, app),
+                app,
+                mapper.isDefaultUsed(components.stateStore(), runtime),
+                mapper.isDefaultUsed(components.broker(), runtime));
+        ClusterMove move = new ClusterMove(former, components, keptStore(), factories);
         InlayProperties.Cluster.Source from = mapper.moveFrom();
-        if (from != null) {
-            String inRedis = properties.state().defaultStore() + " (state.redis";
-            boolean isStateInRedis = runtime.components().stream()
-                    .anyMatch(status -> status.displayName().startsWith(inRedis));
-            new ClusterMove(from, formerStores(runtime), components, keptStore(), factories)
-                    .run(hasRedis(), isStateInRedis);
+        if (from == null) {
+            if (hasRedis() && (components.store() != Store.REDIS || hasField("redisHost"))) {
+                move.requireEmptyRedis();
+            }
+            if (choice.isAutomatic()) {
+                move.requireNoSharedTopics(choice.use());
+            }
+            move.takeOverFiles(mapper.isClusterMember());
+        } else if (from != InlayProperties.Cluster.Source.NONE) {
+            move.run(from, hasRedis(), isStateInRedis);
         }
     }
 
@@ -218,7 +224,7 @@ final class ClusterConfigurer {
         List<ComponentManifest> own = configured.stream()
                 .filter(each -> each.scopes().isEmpty() || each.scopes().contains(app.appId()))
                 .toList();
-        ComponentManifest store = actorStore(own);
+        ComponentManifest store = mapper.actorStore(own);
         if (store == null) {
             return List.of();
         }
@@ -229,26 +235,5 @@ final class ClusterConfigurer {
                 ? Stream.concat(Stream.of(store), own.stream().filter(ComponentManifest::isSecretStore))
                         .toList()
                 : List.of();
-    }
-
-    /** Names the data in the stores that were the default before the cluster's took their place. */
-    List<String> unusedStateWarnings(InlayRuntime runtime) {
-        boolean leavesRedis = hasRedis() && (components.store() != Store.REDIS || hasField("redisHost"));
-        return UnusedStateCheck.warningsOfCluster(components, formerStores(runtime), leavesRedis);
-    }
-
-    private FormerStores formerStores(InlayRuntime runtime) {
-        return new FormerStores(
-                properties,
-                mapper,
-                app,
-                isUsed(components.stateStore(), runtime),
-                isUsed(components.broker(), runtime));
-    }
-
-    private boolean isUsed(ComponentManifest byDefault, InlayRuntime runtime) {
-        return configured.stream().noneMatch(each -> each.name().equals(byDefault.name()))
-                && runtime.components().stream()
-                        .anyMatch(status -> status.displayName().equals(byDefault.displayName()));
     }
 }

@@ -1,5 +1,6 @@
 package dev.inlay.spring.autoconfigure;
 
+import dev.inlay.cluster.internal.move.DataLocationException;
 import dev.inlay.cluster.internal.move.DataMove;
 import dev.inlay.cluster.internal.move.MovePlan;
 import dev.inlay.cluster.internal.move.MoveSource;
@@ -18,36 +19,102 @@ import java.util.Locale;
 import org.springframework.boot.context.properties.source.InvalidConfigurationPropertyValueException;
 
 /**
- * Applies {@code inlay.cluster.move-from}.
+ * Moves the data of the former default stores into a cluster, or refuses to start beside that data. All methods block, so that no bean finds
+ * a part of the data.
  *
  * @param keptStore see {@link MovePlan}
  * @param factories those that are beans
  */
 record ClusterMove(
-        Source from,
         FormerStores former,
         ClusterComponents components,
         List<ComponentManifest> keptStore,
         List<ComponentFactory> factories) {
 
+    static final String START_WITHOUT = "To start without that data, set inlay.cluster.move-from=none.";
+
     /**
-     * Blocks until the data is in the cluster, so that no bean finds a part of it.
+     * Applies {@code inlay.cluster.move-from}.
      *
      * @param hasRedis whether the application has a connection to Redis
      * @param isStateInRedis whether it has configured its state store there
      * @throws InvalidConfigurationPropertyValueException with cause and cure
      */
-    void run(boolean hasRedis, boolean isStateInRedis) {
+    void run(Source from, boolean hasRedis, boolean isStateInRedis) {
         if (components.store() == Store.REDIS) {
             throw invalid(
                     from,
                     "Data moves only into a cluster in PostgreSQL or MySQL. A cluster in Redis uses the data that is in the"
                             + " application's Redis without this property.");
         }
-        MoveSource source = from == Source.FILE ? files() : redis(hasRedis, isStateInRedis);
+        move(
+                from == Source.REDIS ? redis(hasRedis, isStateInRedis) : files(from),
+                from == Source.EACH_FILE ? MovePlan.Request.EACH_FILE : MovePlan.Request.ONCE);
+    }
+
+    /** Nothing moves from Redis by itself: a former instance that only saves state there cannot be told from one that has stopped. */
+    void requireEmptyRedis() {
+        String cure = components.store() == Store.REDIS
+                ? "To keep using that Redis, remove inlay.cluster.metadata.redisHost."
+                : "To move the data into the database, stop all instances, and start with inlay.cluster.move-from=redis."
+                        + "\nTo keep using Redis, set inlay.cluster.store=redis.";
+        dataMove(former.inRedis(true), MovePlan.Request.NONE)
+                .requireEmptyServer(cure + "\n" + START_WITHOUT)
+                .block();
+    }
+
+    /** The events of a cluster do not reach the applications that this one has reached through the file. */
+    void requireNoSharedTopics(StorageUse use) {
+        LocalFiles files = former.files();
+        if (!former.hasEvents() || !Files.exists(files.stateFile()) || files.areMoved()) {
+            return;
+        }
+        List<String> shared = files.topicsOfOthers().stream()
+                .filter(use.eventConstants()::contains)
+                .toList();
+        if (!shared.isEmpty()) {
+            throw new DataLocationException(
+                    "Other applications subscribe to " + shared + " in " + files.eventFile()
+                            + ", but the events of this application would now go through its database.",
+                    "To keep the events in that file, set inlay.pubsub.embedded=true."
+                            + "\nIf all these applications use the same database, set inlay.cluster.move-from=file.");
+        }
+    }
+
+    /** Without a property, the files move if they have data and the cluster has none. */
+    void takeOverFiles(boolean isMember) {
+        LocalFiles files = former.files();
+        boolean hasState = former.hasState() && !files.areMoved() && files.hasState();
+        if (!hasState && !(former.hasEvents() && files.hasEvents())) {
+            return;
+        }
+        if (isMember && components.store() != Store.REDIS) {
+            boolean hasStateFile = former.hasState() && Files.exists(files.stateFile());
+            FormerStores present =
+                    new FormerStores(former.properties(), files, former.app(), hasStateFile, former.hasEvents());
+            move(present.inFiles(), MovePlan.Request.NONE);
+        } else if (!files.areMoved()) {
+            throw new DataLocationException(
+                    "This application has data in " + (hasState ? files.stateFile() : files.eventFile())
+                            + ", but would now use its " + components.database()
+                            + " instead. Only a member of a cluster in PostgreSQL or MySQL can move that data.",
+                    "To keep using the file, set inlay.cluster.store=none.\n" + START_WITHOUT);
+        }
+    }
+
+    private void move(MoveSource source, MovePlan.Request request) {
+        LocalFiles files = former.files();
+        dataMove(source, request).run(() -> files.setMoved(false)).block();
+        if (!files.areMoved()) {
+            files.setMoved(true);
+        }
+    }
+
+    private DataMove dataMove(MoveSource source, MovePlan.Request request) {
         InlayProperties.Cluster settings = former.properties().cluster();
         MovePlan plan = new MovePlan(
                 source,
+                request,
                 components.cluster(),
                 components.lockStore(),
                 components.stateStore(),
@@ -55,24 +122,23 @@ record ClusterMove(
                 keptStore,
                 settings.lease(),
                 settings.initTimeout());
-        new DataMove(plan, former.app(), this::registry, TimeSource.system())
-                .run()
-                .block();
+        return new DataMove(plan, former.app(), this::registry, TimeSource.system());
     }
 
-    private MoveSource files() {
-        if (!former.hasState() && Files.exists(former.stateFile())) {
+    private MoveSource files(Source from) {
+        if (!former.hasState() && Files.exists(former.files().stateFile())) {
             throw invalid(
                     from,
                     "State moves only into the default store of the cluster, but the component '"
                             + former.properties().state().defaultStore()
                             + "' replaces that store. To move the state in "
-                            + former.stateFile() + ", remove that component. Otherwise move the file away.");
+                            + former.files().stateFile() + ", remove that component. Otherwise move the file away.");
         }
         return former.inFiles();
     }
 
     private MoveSource redis(boolean hasRedis, boolean isStateInRedis) {
+        Source from = Source.REDIS;
         if (!hasRedis) {
             throw invalid(
                     from,
@@ -92,7 +158,7 @@ record ClusterMove(
 
     static InvalidConfigurationPropertyValueException invalid(Source from, String reason) {
         return new InvalidConfigurationPropertyValueException(
-                "inlay.cluster.move-from", from.name().toLowerCase(Locale.ROOT), reason);
+                "inlay.cluster.move-from", from.name().toLowerCase(Locale.ROOT).replace('_', '-'), reason);
     }
 
     private ComponentRegistry registry(List<ComponentManifest> manifests) {

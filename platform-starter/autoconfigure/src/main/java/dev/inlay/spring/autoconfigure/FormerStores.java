@@ -6,10 +6,7 @@ import dev.inlay.component.ComponentManifest;
 import dev.inlay.component.ResourceSource;
 import dev.inlay.component.sqlite.internal.SqliteFiles;
 import dev.inlay.spring.InlayProperties;
-import java.io.File;
-import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Instant;
 import java.util.Map;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
@@ -17,37 +14,20 @@ import reactor.core.publisher.Mono;
 import reactor.core.scheduler.Schedulers;
 
 /**
- * The default stores that an application had before {@code inlay.cluster.store} replaced them.
+ * The default stores that an application had before those of its cluster replaced them.
  *
  * @param hasState whether the cluster has replaced the state store; otherwise the application has configured one
  * @param hasEvents the same for the broker
  */
 record FormerStores(
-        InlayProperties properties,
-        RuntimePropertiesMapper mapper,
-        AppIdentity app,
-        boolean hasState,
-        boolean hasEvents) {
+        InlayProperties properties, LocalFiles files, AppIdentity app, boolean hasState, boolean hasEvents) {
 
     private static final ResourceSource SOURCE = ResourceSource.of("inlay.cluster.move-from");
 
-    Path stateFile() {
-        String configured = properties.state().path();
-        return configured == null
-                ? mapper.stateFile(app.appId())
-                : Path.of(configured).toAbsolutePath();
-    }
-
-    /** Whether the default file of the broker has events that the application has not handled. */
-    boolean hasEventsInFile() {
-        Path file = mapper.eventFile();
-        return hasEvents && Files.exists(file) && SqliteFiles.hasWaitingMessages(file, app.appId());
-    }
-
     MoveSource inFiles() {
-        Path file = hasState ? stateFile() : mapper.eventFile();
+        Path file = hasState ? files.stateFile() : files.eventFile();
         MoveSource.File ofState = new MoveSource.File(
-                changed(file),
+                LocalFiles.changed(file),
                 Mono.fromSupplier(() -> SqliteFiles.isOpen(file)).subscribeOn(Schedulers.boundedElastic()));
         return new MoveSource(
                 file.toString(),
@@ -56,7 +36,8 @@ record FormerStores(
                 null,
                 null,
                 eventFile(),
-                hasState ? ofState : null);
+                hasState ? ofState : null,
+                files.areMoved());
     }
 
     /**
@@ -75,16 +56,17 @@ record FormerStores(
                 manifest("former-cluster", "cluster.redis", ofCluster),
                 hasEvents ? manifest(RuntimePropertiesMapper.DEFAULT_BROKER, "pubsub.redis", Map.of()) : null,
                 eventFile(),
-                null);
+                null,
+                files.areMoved());
     }
 
     private MoveSource.@Nullable EventFile eventFile() {
-        Path file = mapper.eventFile();
+        Path file = files.eventFile();
         ComponentManifest broker = manifest(
                 RuntimePropertiesMapper.DEFAULT_BROKER,
                 "pubsub.sqlite",
                 Map.of("connectionString", SqliteFiles.readOnly(file)));
-        return hasEvents ? new MoveSource.EventFile(file.toString(), broker, changed(file)) : null;
+        return hasEvents ? new MoveSource.EventFile(file.toString(), broker, LocalFiles.changed(file)) : null;
     }
 
     private ComponentManifest stateStore(String type, Map<String, String> own) {
@@ -104,14 +86,5 @@ record FormerStores(
     private ComponentManifest manifest(String name, String type, Map<String, String> metadata) {
         return ComponentManifest.of(name, type, "v1", metadata, SOURCE)
                 .withInitTimeout(properties.cluster().initTimeout());
-    }
-
-    /** Null if there is no such file. A process that is running, or was killed, has its last writes only in the log. */
-    private static @Nullable Instant changed(Path file) {
-        File log = new File(file + "-wal");
-        return Files.exists(file)
-                ? Instant.ofEpochMilli(
-                        Math.max(file.toFile().lastModified(), log.length() > 0 ? log.lastModified() : 0))
-                : null;
     }
 }

@@ -99,6 +99,11 @@ public class InlayAutoConfiguration {
     }
 
     @Bean
+    StoreChoice inlayStoreChoice(InlayProperties properties, AppIdentity app, ApplicationContext context) {
+        return StoreChoice.of(properties, app, context);
+    }
+
+    @Bean
     StoredContext inlayStoredContext(InlayProperties properties, ListableBeanFactory beans) {
         return BackgroundLifecycle.storedContext(properties.background().context(), beans);
     }
@@ -134,19 +139,22 @@ public class InlayAutoConfiguration {
             InlayProperties properties,
             AppIdentity app,
             JsonCodec codec,
+            StoreChoice choice,
             ObjectProvider<ComponentFactory> factories,
             ObjectProvider<InlayRuntimeCustomizer> customizers,
             ApplicationContext context) {
         Environment environment = context.getEnvironment();
         PropertyNameValidator.validate(environment);
-        RuntimePropertiesMapper mapper = new RuntimePropertiesMapper(properties, environment);
+        RuntimePropertiesMapper mapper = new RuntimePropertiesMapper(properties, environment, choice);
+        mapper.checkClusterProperties();
         List<ComponentFactory> ownFactories = factories.stream().toList();
         InlayRuntimes.Builder builder = mapper.runtimeBuilder(app, ownFactories).codec(codec);
         if (mapper.opensPortWhenNeeded(hasBean(context, ActorClass.class) || hasBean(context, WorkflowType.class))) {
             builder.openPortWhenNeeded();
         }
-        InlayProperties.Cluster.Store store = mapper.clusterStore();
-        ClusterConfigurer cluster = store == null ? null : new ClusterConfigurer(store, properties, app, context);
+        InlayProperties.Cluster.Store store = choice.cluster();
+        ClusterConfigurer cluster =
+                store == null ? null : new ClusterConfigurer(store, choice, properties, app, context);
         if (cluster != null) {
             // Before the customizers, so that its defaults precede those in the application's Redis.
             cluster.configure(builder, ownFactories);
@@ -170,21 +178,15 @@ public class InlayAutoConfiguration {
         StoredContext stored = context.getBean(StoredContext.class);
         workflows.store(stored);
         runtime.client(EventContext.class).store(stored);
-        String warning = mapper.missingStoreWarning(runtime);
-        if (warning != null) {
-            LOG.warn(warning);
-        }
-        String localFiles = LocalFileCheck.warning(properties, environment, runtime);
-        if (localFiles != null) {
-            LOG.warn(localFiles);
-        }
+        new MissingStoreCheck(properties, mapper, choice).run(runtime);
         String unusedState = UnusedStateCheck.warning(properties, environment, app);
         if (unusedState != null) {
             LOG.warn(unusedState);
         }
         if (cluster != null) {
-            cluster.moveData(runtime, ownFactories);
-            cluster.unusedStateWarnings(runtime).forEach(LOG::warn);
+            cluster.takeOverData(runtime, ownFactories);
+        } else if (!properties.isolated()) {
+            new FormerFileCheck(mapper, choice, new LocalFiles(properties, mapper, app)).run(runtime);
         }
         List<String> middleware = runtime.client(AppMiddleware.class).names();
         if (!middleware.isEmpty()) {
@@ -255,6 +257,11 @@ public class InlayAutoConfiguration {
     }
 
     @Bean
+    RenameCheck inlayRenameCheck(ApplicationContext context) {
+        return new RenameCheck(context);
+    }
+
+    @Bean
     ContractLifecycle inlayContractLifecycle(InlayRuntime runtime) {
         return new ContractLifecycle(runtime);
     }
@@ -272,14 +279,16 @@ public class InlayAutoConfiguration {
             ObjectProvider<AppChannel> channel,
             ObjectProvider<HiddenPaths> hiddenPaths,
             ApplicationContext context,
-            InlayProperties properties) {
+            InlayProperties properties,
+            StoreChoice choice) {
         AppChannel application = channel.getIfUnique();
         if (application != null) {
             for (HiddenPaths paths : hiddenPaths.orderedStream().toList()) {
                 application = paths.hideFrom(application);
             }
         }
-        boolean usesPlacement = new RuntimePropertiesMapper(properties, context.getEnvironment()).sharesActors();
+        boolean usesPlacement =
+                new RuntimePropertiesMapper(properties, context.getEnvironment(), choice).sharesActors();
         return new ServingLifecycle(runtime, application, usesPlacement, context, properties.shutdownGrace());
     }
 

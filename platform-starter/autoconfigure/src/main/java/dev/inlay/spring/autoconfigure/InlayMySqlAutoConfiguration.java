@@ -30,10 +30,10 @@ class InlayMySqlAutoConfiguration {
 
     /** An application whose stores all name their server is not searched: its {@code DataSource} may depend on the runtime. */
     @Bean
-    ComponentFactory inlayMySqlStateStoreFactory(ApplicationContext context, InlayProperties properties) {
+    ComponentFactory inlayMySqlStateStoreFactory(
+            ApplicationContext context, InlayProperties properties, StoreChoice choice) {
         String factory = PACKAGE + "MySqlStateStoreFactory";
-        boolean isDefault = !properties.isolated() && properties.cluster().store() == Store.MYSQL;
-        if (!isDefault
+        if (choice.cluster() != Store.MYSQL
                 && properties.components().values().stream()
                         .noneMatch(each -> "state.mysql".equalsIgnoreCase(each.type())
                                 && each.metadata().keySet().stream().noneMatch("connectionString"::equalsIgnoreCase))) {
@@ -55,7 +55,6 @@ class InlayMySqlAutoConfiguration {
     }
 
     @Bean
-    @ConditionalOnProperty("inlay.cluster.store")
     ComponentFactory inlayMySqlClusterStoreFactory(ApplicationContext context) {
         return withApplicationsDatabase(CLUSTER_FACTORY, context);
     }

@@ -12,8 +12,7 @@ import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Lazy;
 
 /**
- * {@link AutoConfiguration Auto-configuration} for PostgreSQL components: one that names no server uses the application's database. That
- * database becomes the default store only with {@code inlay.cluster.store}, since an application would lose its state by adding a library.
+ * {@link AutoConfiguration Auto-configuration} for PostgreSQL components: one that names no server uses the application's database.
  */
 @AutoConfiguration
 @ConditionalOnClass(name = InlayPostgresAutoConfiguration.STATE_FACTORY)
@@ -33,9 +32,9 @@ public class InlayPostgresAutoConfiguration {
     }
 
     @Bean
-    ComponentFactory inlayPostgresStateStoreFactory(ApplicationContext context, InlayProperties properties) {
-        boolean isDefault = !properties.isolated() && properties.cluster().store() == Store.POSTGRESQL;
-        if (isDefault
+    ComponentFactory inlayPostgresStateStoreFactory(
+            ApplicationContext context, InlayProperties properties, StoreChoice choice) {
+        if (choice.cluster() == Store.POSTGRESQL
                 || properties.components().values().stream()
                         .anyMatch(each -> "state.postgresql".equalsIgnoreCase(each.type()))) {
             DefaultConnectionFactory.awaitMigrations(context);
@@ -59,7 +58,6 @@ public class InlayPostgresAutoConfiguration {
     }
 
     @Bean
-    @ConditionalOnProperty("inlay.cluster.store")
     ComponentFactory inlayPostgresClusterStoreFactory(ApplicationContext context) {
         return withApplicationsDatabase(PACKAGE + "PostgresClusterStoreFactory", context);
     }

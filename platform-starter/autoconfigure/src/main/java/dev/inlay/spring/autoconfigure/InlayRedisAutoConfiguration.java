@@ -29,7 +29,7 @@ import org.springframework.core.env.Environment;
 
 /**
  * {@link AutoConfiguration Auto-configuration} for Redis components, which use the {@link ClientResources} of the
- * application. If the application has a Redis connection, it also becomes the default state store and, in Kubernetes, the default
+ * application. If the application has a Redis connection, it also becomes the default state store and, in a deployed container, the default
  * broker.
  */
 @AutoConfiguration(
@@ -74,7 +74,6 @@ public class InlayRedisAutoConfiguration {
     }
 
     @Bean
-    @ConditionalOnProperty("inlay.cluster.store")
     ComponentFactory inlayRedisClusterStoreFactory(
             ObjectProvider<ClientResources> resources, ObjectProvider<RedisConnectionSettings> defaultConnection) {
         return RedisClusterStoreFactory.sharing(resources.getIfUnique(), defaultConnection.getIfUnique());
@@ -90,7 +89,7 @@ public class InlayRedisAutoConfiguration {
     @Bean
     @ConditionalOnMissingBean(name = "inlayRedisDefaultStore")
     InlayRuntimeCustomizer inlayRedisDefaultStore(
-            ObjectProvider<RedisConnectionSettings> connection, InlayProperties properties) {
+            ObjectProvider<RedisConnectionSettings> connection, InlayProperties properties, StoreChoice choice) {
         // Optional, because the application did not configure a state store. The connection is retried until it
         // succeeds.
         ComponentManifest store = ComponentManifest.of(
@@ -100,29 +99,38 @@ public class InlayRedisAutoConfiguration {
                         properties.state().metadata(),
                         SOURCE)
                 .withIgnoreErrors(true);
-        return builder -> connection.ifUnique(settings -> builder.defaultComponent(store));
+        return asDefault(store, connection, choice);
     }
 
     @Bean
     @ConditionalOnMissingBean(name = "inlayRedisDefaultLockStore")
-    InlayRuntimeCustomizer inlayRedisDefaultLockStore(ObjectProvider<RedisConnectionSettings> connection) {
+    InlayRuntimeCustomizer inlayRedisDefaultLockStore(
+            ObjectProvider<RedisConnectionSettings> connection, StoreChoice choice) {
         ComponentManifest store = ComponentManifest.of(
                         LockBlock.DEFAULT_STORE, "lock.redis", "v1", Map.of(LazyLockStore.FIELD, "true"), SOURCE)
                 .withIgnoreErrors(true);
-        return builder -> connection.ifUnique(settings -> builder.defaultComponent(store));
+        return asDefault(store, connection, choice);
     }
 
     /** Where applications can share a file, that comes first, because each may have a Redis of its own there. */
     @Bean
     @ConditionalOnMissingBean(name = "inlayRedisDefaultBroker")
     InlayRuntimeCustomizer inlayRedisDefaultBroker(
-            ObjectProvider<RedisConnectionSettings> connection, InlayProperties properties, Environment environment) {
+            ObjectProvider<RedisConnectionSettings> connection,
+            InlayProperties properties,
+            Environment environment,
+            StoreChoice choice) {
         ComponentManifest broker = ComponentManifest.of(
                         RuntimePropertiesMapper.DEFAULT_BROKER, "pubsub.redis", "v1", Map.of(), SOURCE)
                 .withIgnoreErrors(true);
-        boolean isFileFirst = new RuntimePropertiesMapper(properties, environment).isEmbeddedBrokerEnabled();
-        return isFileFirst
-                ? builder -> {}
-                : builder -> connection.ifUnique(settings -> builder.defaultComponent(broker));
+        boolean isFileFirst = new RuntimePropertiesMapper(properties, environment, choice).isEmbeddedBrokerEnabled();
+        return isFileFirst ? builder -> {} : asDefault(broker, connection, choice);
+    }
+
+    private static InlayRuntimeCustomizer asDefault(
+            ComponentManifest component, ObjectProvider<RedisConnectionSettings> connection, StoreChoice choice) {
+        return choice.allowsOtherDefaults()
+                ? builder -> connection.ifUnique(settings -> builder.defaultComponent(component))
+                : builder -> {};
     }
 }

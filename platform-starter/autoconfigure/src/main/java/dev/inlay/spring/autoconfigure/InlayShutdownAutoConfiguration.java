@@ -2,11 +2,14 @@ package dev.inlay.spring.autoconfigure;
 
 import dev.inlay.annotation.InternalApi;
 import dev.inlay.api.ApiServers;
+import dev.inlay.spring.Deployment;
 import dev.inlay.spring.InlayProperties;
 import dev.inlay.spring.internal.web.ConnectionCloseFilter;
 import dev.inlay.spring.lifecycle.ShutdownDelay;
 import dev.inlay.time.TimeSource;
 import jakarta.servlet.Filter;
+import java.time.Duration;
+import java.util.Objects;
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnProperty;
@@ -14,9 +17,15 @@ import org.springframework.boot.autoconfigure.condition.ConditionalOnWebApplicat
 import org.springframework.boot.autoconfigure.condition.ConditionalOnWebApplication.Type;
 import org.springframework.context.ApplicationContext;
 import org.springframework.context.annotation.Bean;
+import org.springframework.context.annotation.Condition;
+import org.springframework.context.annotation.ConditionContext;
+import org.springframework.context.annotation.Conditional;
 import org.springframework.context.annotation.Configuration;
+import org.springframework.context.aot.AbstractAotProcessor;
 import org.springframework.core.Ordered;
+import org.springframework.core.SpringProperties;
 import org.springframework.core.annotation.Order;
+import org.springframework.core.type.AnnotatedTypeMetadata;
 import org.springframework.http.HttpHeaders;
 import org.springframework.web.server.WebFilter;
 import reactor.core.publisher.Mono;
@@ -28,17 +37,40 @@ import reactor.core.publisher.Mono;
  */
 @AutoConfiguration(after = InlayAutoConfiguration.class)
 @ConditionalOnProperty(name = "inlay.enabled", matchIfMissing = true)
-@ConditionalOnProperty(name = "inlay.shutdown-delay")
+@Conditional(InlayShutdownAutoConfiguration.OnDelay.class)
 @InternalApi
 public class InlayShutdownAutoConfiguration {
 
+    /** A load balancer sends requests until it has noticed the shutdown. */
+    private static final Duration DEFAULT_DELAY = Duration.ofSeconds(2);
+
+    /** Ahead-of-time processing cannot know where the application will run. */
+    static final class OnDelay implements Condition {
+
+        @Override
+        public boolean matches(ConditionContext context, AnnotatedTypeMetadata metadata) {
+            return context.getEnvironment().containsProperty("inlay.shutdown-delay")
+                    || SpringProperties.getFlag(AbstractAotProcessor.AOT_PROCESSING)
+                    || Deployment.of(context.getEnvironment(), context.getClassLoader())
+                                    .place()
+                            != null;
+        }
+    }
+
     @Bean
     ShutdownDelay inlayShutdownDelay(
-            ApplicationContext context, InlayProperties properties, ObjectProvider<ApiServers> api) {
+            ApplicationContext context,
+            InlayProperties properties,
+            ObjectProvider<ApiServers> api,
+            StoreChoice choice) {
+        boolean hasLoadBalancer = choice.deployment().place() != null
+                && !properties.isolated()
+                && !properties.kubernetes().enabled()
+                && context.containsBean("inlayConnectionCloseFilter");
         ApiServers servers = api.getIfAvailable();
         return new ShutdownDelay(
                 context,
-                properties.shutdownDelay(),
+                Objects.requireNonNullElse(properties.shutdownDelay(), hasLoadBalancer ? DEFAULT_DELAY : Duration.ZERO),
                 servers == null ? Mono.empty() : servers.drainIngress(),
                 TimeSource.system());
     }

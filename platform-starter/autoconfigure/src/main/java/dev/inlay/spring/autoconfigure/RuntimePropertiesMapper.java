@@ -6,13 +6,17 @@ import dev.inlay.RuntimeOptions;
 import dev.inlay.component.AppIdentity;
 import dev.inlay.component.ComponentFactory;
 import dev.inlay.component.ComponentManifest;
+import dev.inlay.component.ComponentMetadata;
 import dev.inlay.component.Manifests;
+import dev.inlay.component.MetadataItem;
 import dev.inlay.component.ResourceSource;
 import dev.inlay.lock.LockBlock;
 import dev.inlay.lock.internal.LazyLockStore;
 import dev.inlay.peer.ServiceAddresses;
+import dev.inlay.spring.Deployment;
 import dev.inlay.spring.InlayProperties;
 import dev.inlay.spring.StartProperties;
+import dev.inlay.state.internal.InProcessStores;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -50,7 +54,15 @@ final class RuntimePropertiesMapper {
     private final InlayProperties properties;
     private final Environment environment;
 
+    private final StoreChoice choice;
+
+    /** For what does not depend on the application's beans. */
     RuntimePropertiesMapper(InlayProperties properties, Environment environment) {
+        this(properties, environment, new StoreChoice(properties, Deployment.of(environment, null)));
+    }
+
+    RuntimePropertiesMapper(InlayProperties properties, Environment environment, StoreChoice choice) {
+        this.choice = choice;
         this.properties = properties;
         this.environment = environment;
     }
@@ -80,20 +92,6 @@ final class RuntimePropertiesMapper {
         InlayRuntimes.Builder builder = InlayRuntimes.builder(runtimeOptions(app))
                 .defaultStore(properties.state().defaultStore())
                 .defaultActorStore(properties.state().defaultStore());
-        if (isClusterClient() && !isClusterMember()) {
-            throw new InvalidConfigurationPropertyValueException(
-                    "inlay.cluster.role",
-                    "client",
-                    "A client needs a cluster that does its work. Set inlay.cluster.store, and neither inlay.cluster.member=false nor"
-                            + " a control plane; or remove the role.");
-        }
-        InlayProperties.Cluster.Source moveFrom = moveFrom();
-        if (moveFrom != null && !isClusterMember()) {
-            throw ClusterMove.invalid(
-                    moveFrom,
-                    "Only a member moves data into its cluster. Set inlay.cluster.store, and neither inlay.cluster.member=false nor"
-                            + " a control plane; or remove this property.");
-        }
         // With Dapr's API, no bean shows what is used.
         if (properties.start().components() == StartProperties.Components.WHEN_NEEDED
                 && !properties.isolated()
@@ -129,6 +127,21 @@ final class RuntimePropertiesMapper {
         return builder;
     }
 
+    /** Refuses the properties that only a member of a cluster can have. */
+    void checkClusterProperties() {
+        String cure =
+                " The application needs a DataSource for PostgreSQL, MySQL or MariaDB, or inlay.cluster.store, and neither"
+                        + " inlay.cluster.member=false nor a control plane. Otherwise remove this property.";
+        if (isClusterClient() && !isClusterMember()) {
+            throw new InvalidConfigurationPropertyValueException(
+                    "inlay.cluster.role", "client", "A client needs a cluster that does its work." + cure);
+        }
+        InlayProperties.Cluster.Source moveFrom = moveFrom();
+        if (moveFrom != null && moveFrom != InlayProperties.Cluster.Source.NONE && !isClusterMember()) {
+            throw ClusterMove.invalid(moveFrom, "Only a member moves data into its cluster." + cure);
+        }
+    }
+
     /**
      * Whether the network is left to its first use. An application that says how or where it is to be called expects calls.
      *
@@ -152,7 +165,41 @@ final class RuntimePropertiesMapper {
     boolean hasStatePath() {
         return properties.state().path() != null
                 && !Boolean.FALSE.equals(properties.state().embedded())
-                && moveFrom() != InlayProperties.Cluster.Source.FILE;
+                && !movesFiles();
+    }
+
+    boolean movesFiles() {
+        return moveFrom() == InlayProperties.Cluster.Source.FILE
+                || moveFrom() == InlayProperties.Cluster.Source.EACH_FILE;
+    }
+
+    /** Whether the properties keep the state in a local file, so that the application forms no cluster by itself. */
+    boolean hasChosenFiles() {
+        return hasStatePath() || (Boolean.TRUE.equals(properties.state().embedded()) && !movesFiles());
+    }
+
+    /** Whether the configured store for actors is a local file or in memory. */
+    boolean hasLocalActorStore(AppIdentity app) {
+        ComponentManifest store = actorStore(configuredComponents(app));
+        return store != null && InProcessStores.has(store.type());
+    }
+
+    /** The store for actors and jobs among these components; null if the default store is. */
+    @Nullable ComponentManifest actorStore(List<ComponentManifest> among) {
+        String name = properties.state().defaultStore();
+        return among.stream()
+                .filter(RuntimePropertiesMapper::isActorStore)
+                .findFirst()
+                .or(() ->
+                        among.stream().filter(each -> each.name().equals(name)).findFirst())
+                .orElse(null);
+    }
+
+    private static boolean isActorStore(ComponentManifest component) {
+        return component.metadata().stream()
+                .anyMatch(item -> item instanceof MetadataItem.Value field
+                        && field.name().equalsIgnoreCase("actorStateStore")
+                        && ComponentMetadata.isTrue(field.value()));
     }
 
     /** The value of {@code inlay.cluster.move-from}; null if there is none, or if the application is isolated. */
@@ -160,18 +207,15 @@ final class RuntimePropertiesMapper {
         return properties.isolated() ? null : properties.cluster().moveFrom();
     }
 
-    /** The database of {@code inlay.cluster.store}; null if there is none, or if the application is isolated. */
-    InlayProperties.Cluster.@Nullable Store clusterStore() {
-        return properties.isolated() ? null : properties.cluster().store();
-    }
-
     /** Whether instances find each other through their database. A control plane takes precedence. */
     boolean isClusterMember() {
-        return clusterStore() != null
-                && properties.cluster().member()
-                && !properties.kubernetes().enabled()
-                && service(properties.actors().placementAddress()).mode() != ServiceAddresses.Mode.REMOTE
-                && service(properties.actors().schedulerAddress()).mode() != ServiceAddresses.Mode.REMOTE;
+        return choice.cluster() != null && properties.cluster().member() && !hasControlPlane();
+    }
+
+    boolean hasControlPlane() {
+        return properties.kubernetes().enabled()
+                || service(properties.actors().placementAddress()).mode() == ServiceAddresses.Mode.REMOTE
+                || service(properties.actors().schedulerAddress()).mode() == ServiceAddresses.Mode.REMOTE;
     }
 
     /** Whether the instance is to host nothing. An isolated one has nobody else to do its work. */
@@ -203,6 +247,14 @@ final class RuntimePropertiesMapper {
         return all;
     }
 
+    /** Whether the runtime has this default component, and not a configured one of the same name and type. */
+    boolean isDefaultUsed(ComponentManifest byDefault, InlayRuntime runtime) {
+        return runtime.components().stream()
+                        .anyMatch(status -> status.displayName().equals(byDefault.displayName()))
+                && configuredComponents(runtime.app()).stream()
+                        .noneMatch(each -> each.name().equals(byDefault.name()));
+    }
+
     private ComponentManifest manifest(String name, InlayProperties.Component component) {
         String property = "inlay.components." + name;
         if (component.type() == null) {
@@ -229,37 +281,16 @@ final class RuntimePropertiesMapper {
         return complete;
     }
 
-    /**
-     * Whether to use a local file as the default store. In a cluster this is opt-in, as the file is lost with the pod.
-     */
+    /** Whether a local file is the last default store. */
     boolean isEmbeddedStoreEnabled() {
         Boolean configured = properties.state().embedded();
-        return configured == null ? !isInCluster() || properties.state().path() != null : configured;
+        return configured == null ? choice.allowsFiles() || properties.state().path() != null : configured;
     }
 
-    private boolean isInCluster() {
-        return properties.kubernetes().enabled() || CloudPlatform.KUBERNETES.isActive(environment);
-    }
-
-    /** Returns a warning if the application runs in a cluster without a state store; otherwise null. */
-    @Nullable String missingStoreWarning(InlayRuntime runtime) {
-        String store = properties.state().defaultStore();
-        boolean isConfigured = properties.state().embedded() != null
-                || runtime.components().stream()
-                        .anyMatch(status -> status.name().equals(store));
-        if (isConfigured || !isInCluster()) {
-            return null;
-        }
-        String embedded = "To keep state in a file that is lost with the pod, set inlay.state.embedded to true.";
+    /** A file for state serves a single pod, but events and locks are meant to reach other pods. */
+    private boolean isOnKubernetes() {
         return properties.kubernetes().enabled()
-                ? "No state store is configured: the cluster has no Component '" + store + "' for app id '"
-                        + runtime.app().appId() + "'. Create one, or correct its scopes. " + embedded
-                : "Set inlay.cluster.store to postgresql, mysql or redis, or configure inlay.components." + store
-                        + ".type."
-                        + " No state store is configured, and applications in other pods cannot be called. If a control"
-                        + " plane should have configured this pod, check that the pod has the"
-                        + " annotations dapr.io/enabled: \"true\" and inlay.dev/runtime: embedded and that the injector is"
-                        + " running, then delete the pod to have it created again. " + embedded;
+                || (CloudPlatform.KUBERNETES.isActive(environment) && !choice.isDevelopment());
     }
 
     private static ComponentManifest inMemory(String name, String type, Map<String, String> metadata) {
@@ -284,10 +315,11 @@ final class RuntimePropertiesMapper {
         return dataFolder().resolve("state").resolve(appId + ".db");
     }
 
-    /** Whether events go through a local file by default. In a cluster, other pods would not get them. */
+    /** Whether events go through a local file by default. */
     boolean isEmbeddedBrokerEnabled() {
         Boolean configured = properties.pubsub().embedded();
-        return !properties.isolated() && (configured == null ? !isInCluster() : configured);
+        boolean byDefault = choice.allowsFiles() || (hasChosenFiles() && !isOnKubernetes());
+        return !properties.isolated() && (configured == null ? byDefault : configured);
     }
 
     /** Returns the broker through which the applications of a user reach each other. */
@@ -301,9 +333,9 @@ final class RuntimePropertiesMapper {
         return dataFolder().resolve("events.db");
     }
 
-    /** Whether locks are in a local file by default. In a cluster, it would not exclude other pods. */
+    /** Whether locks are in a local file by default. */
     boolean isEmbeddedLockStoreEnabled() {
-        return isEmbeddedStoreEnabled() && !isInCluster();
+        return isEmbeddedStoreEnabled() && !isOnKubernetes();
     }
 
     /** Returns the lock store that the applications of a user share. */

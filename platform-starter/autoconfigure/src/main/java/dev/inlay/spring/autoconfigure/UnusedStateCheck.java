@@ -2,15 +2,11 @@ package dev.inlay.spring.autoconfigure;
 
 import dev.inlay.RuntimeOptions;
 import dev.inlay.component.AppIdentity;
-import dev.inlay.component.ComponentManifest;
 import dev.inlay.component.Manifests;
 import dev.inlay.component.ResourceKind;
 import dev.inlay.spring.InlayProperties;
-import dev.inlay.spring.InlayProperties.Cluster.Source;
-import dev.inlay.spring.InlayProperties.Cluster.Store;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.StreamSupport;
 import org.jspecify.annotations.Nullable;
@@ -20,10 +16,7 @@ import org.springframework.boot.context.properties.source.ConfigurationPropertyS
 import org.springframework.core.env.Environment;
 import org.springframework.core.env.SystemEnvironmentPropertySource;
 
-/**
- * Finds state that an application has stored, and no longer sees: because of the app id and the manifests of {@code inlay run},
- * or because {@code inlay.cluster.store} has changed its default store.
- */
+/** Finds state that an application has stored, and does not see with the app id and the manifests of {@code inlay run}. */
 final class UnusedStateCheck {
 
     /** Set by {@code inlay run} if the runtime inside is used in place of a sidecar. */
@@ -55,41 +48,6 @@ final class UnusedStateCheck {
                         + store + "'. To use it, make this file the connectionString of a state.sqlite of that name."
                         + " To keep the component without this warning, run with --sidecar=false"
                 : null;
-    }
-
-    /**
-     * Returns a warning for each former default store whose data does not move.
-     *
-     * @param leavesRedis whether the default store would be the application's Redis, which is too large to be searched
-     */
-    static List<String> warningsOfCluster(ClusterComponents cluster, FormerStores former, boolean leavesRedis) {
-        ComponentManifest store = cluster.stateStore();
-        Source moved = former.mapper().moveFrom();
-        boolean canMove = moved == null && cluster.store() != Store.REDIS;
-        String cause = " are kept, but not used, because inlay.cluster.store makes '" + store.name() + "' a new "
-                + store.type() + ". ";
-        String component = "inlay.components." + store.name();
-        String moveFile = canMove ? "To move them into the cluster, set inlay.cluster.move-from=file. " : "";
-        List<String> warnings = new ArrayList<>();
-        if (former.hasState() && leavesRedis && moved == null) {
-            warnings.add("Any state, jobs, reminders and workflows in the application's Redis" + cause
-                    + (canMove ? "To move them into the cluster, set inlay.cluster.move-from=redis. " : "")
-                    + "To use them where they are, set " + component + ".type=state.redis. If there are none, or they"
-                    + " have been moved, end this warning by configuring the new store: " + component + ".type="
-                    + store.type() + " and " + component + ".version=" + store.version());
-        }
-        Path file = former.mapper().stateFile(former.app().appId());
-        if (former.hasState() && moved != Source.FILE && Files.exists(file)) {
-            warnings.add("Any state, jobs, reminders and workflows in " + file + cause + moveFile
-                    + "If they have been moved, or are not needed, delete the file to end this warning");
-        }
-        if (moved == null && former.hasEventsInFile()) {
-            warnings.add(
-                    "Events wait for this application in " + former.mapper().eventFile()
-                            + ", and are not delivered, because inlay.cluster.store replaces that broker. " + moveFile
-                            + "If they have been moved, or are not needed, delete the file when no application uses it");
-        }
-        return warnings;
     }
 
     /** The app id without the variables of the run. */

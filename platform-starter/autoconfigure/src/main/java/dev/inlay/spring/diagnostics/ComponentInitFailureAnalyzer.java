@@ -78,7 +78,7 @@ final class ComponentInitFailureAnalyzer extends AbstractFailureAnalyzer<Compone
             return isRefusedLogin
                     ? "Correct the user, password or database in the application's connection settings or inlay.cluster.metadata."
                             + "\nTo wait for a user or database that is created later, set inlay.cluster.init-timeout above 30s."
-                    : "Check that the database of inlay.cluster.store is reachable, and the application's connection settings or"
+                    : "Check that the database of the cluster is reachable, and the application's connection settings or"
                             + " inlay.cluster.metadata. See docs/cluster.md."
                             + "\nTo wait longer for the database, increase inlay.cluster.init-timeout.";
         }

@@ -124,7 +124,7 @@ record AbsentBeans(
         if (!contracts.isHandledByPeer(WorkKind.TASK, name) && !contracts.isHandledByPeer(WorkKind.SCHEDULE, name)) {
             LoggerFactory.getLogger(AbsentBeans.class)
                     .warn(
-                            "This instance has no bean of the type {}, so the tasks of '{}' wait for an instance that has one (cure: declare that bean, or run a worker with the same spring.application.name and inlay.cluster.store)",
+                            "This instance has no bean of the type {}, so the tasks of '{}' wait for an instance that has one (cure: declare that bean, or run a worker with the same spring.application.name and database)",
                             job.beanClass().getSimpleName(),
                             name);
         }

@@ -20,6 +20,7 @@ import java.util.function.Function;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import reactor.core.publisher.Mono;
+import reactor.core.scheduler.Schedulers;
 
 /**
  * Moves the data of an application into its cluster, once, before the runtime of an instance starts. Of the instances that start with the
@@ -39,6 +40,7 @@ public final class DataMove {
     private final AppIdentity app;
     private final MoveComponents components;
     private final FormerBrokers brokers;
+    private final SourceContent content;
     private final TimeSource time;
     private final AtomicBoolean hasLoggedWait = new AtomicBoolean();
     private final AtomicLong idlePolls = new AtomicLong();
@@ -54,25 +56,61 @@ public final class DataMove {
         this.app = app;
         this.components = new MoveComponents(registries);
         this.brokers = new FormerBrokers(plan, app, components);
+        this.content = new SourceContent(source, app, components, time);
         this.time = time;
     }
 
-    /** Completes when the data is in the cluster. Fails with {@link MoveException}, or if a store cannot be opened. */
-    public Mono<Void> run() {
+    /**
+     * Fails with {@link DataLocationException} if the source, a server, has data and nothing has been moved. The cluster remembers an empty
+     * source, so the server is searched only once.
+     */
+    public Mono<Void> requireEmptyServer(String cure) {
+        Mono<Boolean> hasData = content.hasDataOnServer()
+                .onErrorMap(error -> new DataLocationException(
+                        "This application may have data in " + source.name() + ", which cannot be searched: "
+                                + ErrorMessages.of(error),
+                        "Start again when the server can be used.\n" + cure,
+                        error));
+        return components.with(ClusterStore.class, plan.cluster(), cluster -> {
+            MoveRecordStore records = new MoveRecordStore(cluster, app);
+            return records.read()
+                    .filter(MoveRecord.NONE::equals)
+                    .flatMap(none -> hasData)
+                    .flatMap(found -> found
+                            ? Mono.error(new DataLocationException(
+                                    "This application has data in " + source.name()
+                                            + ", but would now use the database of its cluster instead.",
+                                    cure))
+                            : records.write(MoveRecord.foundEmpty(source.name())))
+                    .onErrorComplete(MoveLock.LostException.class)
+                    .then();
+        });
+    }
+
+    /**
+     * Completes when the data is in the cluster. Fails with {@link DataLocationException}, or if a store cannot be opened.
+     *
+     * @param beforeAttempt removes the mark of an earlier move; may block
+     */
+    public Mono<Void> run(Runnable beforeAttempt) {
+        Mono<Void> unmark = Mono.<Void>fromRunnable(beforeAttempt).subscribeOn(Schedulers.boundedElastic());
         return components
                 .with(ClusterStore.class, plan.cluster(), cluster -> {
                     MoveRecordStore records = new MoveRecordStore(cluster, app);
                     return unlessMoved(
                             records,
                             last -> components.with(
-                                    LockStore.class, plan.locks(), locks -> untilMoved(cluster, records, locks)));
+                                    LockStore.class,
+                                    plan.locks(),
+                                    locks -> untilMoved(cluster, records, locks, unmark)));
                 })
                 .then();
     }
 
-    private Mono<Boolean> untilMoved(ClusterStore cluster, MoveRecordStore records, LockStore locks) {
+    private Mono<Boolean> untilMoved(
+            ClusterStore cluster, MoveRecordStore records, LockStore locks, Mono<Void> unmark) {
         MoveLock lock = new MoveLock(locks, records.name(), plan.lease().multipliedBy(LEASES_OF_THE_LOCK), time);
-        return lock.whileHeld(unlessMoved(records, last -> move(cluster, records, lock, last)))
+        return lock.whileHeld(unlessMoved(records, last -> move(cluster, records, lock, last, unmark)))
                 .onErrorComplete(MoveLock.LostException.class)
                 .repeatWhenEmpty(
                         polls -> polls.doOnNext(poll -> logWait()).delayElements(POLL_INTERVAL, time.scheduler()));
@@ -81,16 +119,44 @@ public final class DataMove {
     private Mono<Boolean> unlessMoved(MoveRecordStore records, Function<MoveRecord, Mono<Boolean>> move) {
         return records.read().flatMap(last -> {
             if (last.phase() != Phase.MOVED) {
-                return move.apply(last);
+                // The data is in another database, which the user has replaced by this one.
+                boolean isOutdated = source.isMarkedAsMoved() && plan.request() == MovePlan.Request.NONE;
+                return isOutdated ? Mono.just(true) : move.apply(last);
             }
-            return hasUnreadEvents(last).flatMap(hasUnread -> {
-                if (hasUnread && last.eventFile() == 0) {
-                    return move.apply(last);
-                }
-                logMoved(last, hasUnread);
-                return Mono.just(true);
-            });
+            return Mono.zip(content.hasOtherStateFile(last), hasUnreadEvents(last))
+                    .flatMap(found -> afterMove(last, found.getT1(), found.getT2(), move));
         });
+    }
+
+    private Mono<Boolean> afterMove(
+            MoveRecord last, boolean hasOtherState, boolean hasUnreadEvents, Function<MoveRecord, Mono<Boolean>> move) {
+        if (hasOtherState) {
+            return plan.request() == MovePlan.Request.EACH_FILE
+                    ? move.apply(last.beforeAnother())
+                    : Mono.error(otherFile(source.name(), last));
+        }
+        if (hasUnreadEvents && last.eventFile() == 0) {
+            return move.apply(last);
+        }
+        // Other applications write to the file of events, so on the host that has moved, a change need not be a new
+        // event.
+        if (hasUnreadEvents && !source.isMarkedAsMoved()) {
+            return plan.request() == MovePlan.Request.EACH_FILE
+                    ? move.apply(last)
+                    : Mono.error(
+                            otherFile(Objects.requireNonNull(source.events()).name(), last));
+        }
+        logMoved(last, hasUnreadEvents);
+        return Mono.just(true);
+    }
+
+    private static DataLocationException otherFile(String file, MoveRecord last) {
+        return new DataLocationException(
+                file + " has data that the cluster may lack. The cluster has got the data of " + last.source() + " at "
+                        + Instant.ofEpochMilli(last.ended())
+                        + ", but this is the file of another replica, or it has changed since.",
+                "To add the file of another replica, stop all instances, and start this one with inlay.cluster.move-from=each-file."
+                        + "\nTo start without that data, set inlay.cluster.move-from=none.");
     }
 
     private Mono<Boolean> hasUnreadEvents(MoveRecord last) {
@@ -101,22 +167,21 @@ public final class DataMove {
     }
 
     private void logMoved(MoveRecord last, boolean hasUnreadEvents) {
-        boolean isOther = !source.isMissing()
+        boolean isOther = source.file() == null
                 && !source.isOnlyEventFile()
                 && !last.source().equals(source.name());
-        Instant end = Instant.ofEpochMilli(last.ended());
         if (hasUnreadEvents) {
             LOG.warn(
                     "Events that wait in {} may not be in the cluster: an application moves the events of one file once, and this file"
-                            + " is another one, or has changed since",
+                            + " has changed since",
                     Objects.requireNonNull(source.events()).name());
         }
-        if (isOther || source.hasChangedAfter(end)) {
+        if (isOther) {
             LOG.warn(
                     "What has been written to {} is not in the cluster: an application moves once, and this one has moved from {} at {}",
                     source.name(),
                     last.source(),
-                    end);
+                    Instant.ofEpochMilli(last.ended()));
         } else if (!hasUnreadEvents) {
             LOG.info("The data from {} is in the cluster, and is not moved again", last.source());
         }
@@ -129,17 +194,19 @@ public final class DataMove {
     }
 
     /** Empty if it is left to another instance. */
-    private Mono<Boolean> move(ClusterStore cluster, MoveRecordStore records, MoveLock lock, MoveRecord last) {
+    private Mono<Boolean> move(
+            ClusterStore cluster, MoveRecordStore records, MoveLock lock, MoveRecord last, Mono<Void> unmark) {
         EventFile events = source.events();
         Mono<Void> work;
-        if (last.phase() == Phase.MOVED) {
+        if (last.phase() == Phase.MOVED && last.mayHaveCopies()) {
             work = moveEventsOfFile(Objects.requireNonNull(events), records, lock, last);
-        } else if (source.isMissing()) {
+        } else if (source.isMissing()
+                || (source.file() != null && source.isMarkedAsMoved() && last.phase() == Phase.MOVING)) {
             return leaveToOwner(source.name(), "Start where that file is, or name it in inlay.state.path.", last);
         } else if (events != null && events.changed() == null && (source.isOnlyEventFile() || last.eventFile() != 0)) {
             return leaveToOwner(events.name(), "Start where that file is.", last);
         } else {
-            work = new MoveAttempt(plan, app, cluster, components, records, lock, last, time).run();
+            work = unmark.then(new MoveAttempt(plan, app, cluster, components, records, lock, last, time).run());
         }
         return work.onErrorMap(DataMove::isUnexplained, this::explained).thenReturn(true);
     }
@@ -150,7 +217,7 @@ public final class DataMove {
                 : " If there is nothing to move, remove inlay.cluster.move-from.";
         return POLL_INTERVAL.multipliedBy(idlePolls.incrementAndGet()).compareTo(plan.patience()) < 0
                 ? Mono.empty()
-                : Mono.error(new MoveException(
+                : Mono.error(new DataLocationException(
                         "This instance does not have " + file + ", and no other instance is moving it.",
                         cure + advice));
     }
@@ -174,13 +241,13 @@ public final class DataMove {
     }
 
     private static boolean isUnexplained(Throwable error) {
-        return !(error instanceof MoveException
+        return !(error instanceof DataLocationException
                 || error instanceof MoveLock.LostException
                 || error instanceof ComponentInitException);
     }
 
-    private MoveException explained(Throwable error) {
-        return new MoveException(
+    private DataLocationException explained(Throwable error) {
+        return new DataLocationException(
                 "The move from " + source.name() + " has stopped: " + ErrorMessages.of(error),
                 "Remove the cause, and start again: the move resumes. The source is unchanged, so you can also start on it again,"
                         + " for example to delete a key that the cluster cannot store.",

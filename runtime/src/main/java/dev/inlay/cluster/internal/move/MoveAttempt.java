@@ -129,13 +129,16 @@ final class MoveAttempt {
         if (manifest == null) {
             return copy.apply(List.of());
         }
-        return components.with(ClusterStore.class, manifest, former -> refusals.requireNoFormerMembers(former)
-                .then(copy.apply(List.of(new ClusterJobExport(jobsOf(former), app))))
-                .delayUntil(record -> refusals.requireNoFormerMembers(former))
-                .delayUntil(record -> former.list()
-                        // Otherwise the cluster was on another server, and the warning is due.
-                        .filter(members -> members.version() > 0)
-                        .flatMap(members -> forgetCluster(manifest, target))));
+        return components.with(
+                ClusterStore.class,
+                manifest,
+                former -> refusals.requireNoFormerMembers(former)
+                        .then(copy.apply(List.of(new ClusterJobExport(jobsOf(former), app))))
+                        .delayUntil(record -> refusals.requireNoFormerMembers(former))
+                        .delayUntil(record -> former.list()
+                                // Otherwise the cluster was on another server, and the warning is due.
+                                .filter(members -> members.version() > 0)
+                                .flatMap(members -> forgetCluster(manifest, target))));
     }
 
     /** Members would warn that the jobs have stayed behind, and create delivered reminders again. */
@@ -195,8 +198,10 @@ final class MoveAttempt {
     private Mono<ExistingData> begin(Marks marks, Flux<String> names) {
         Mono<Void> noMembers = refusals.requireNoMembers(cluster)
                 .onErrorResume(
-                        MoveException.class, refusal -> records.write(last).then(Mono.error(refusal)));
-        return records.write(last.moving(source.name()))
+                        DataLocationException.class,
+                        refusal -> records.write(last).then(Mono.error(refusal)));
+        return refusals.requireRequestOrNoData(last, names)
+                .then(records.write(last.moving(source.name())))
                 .then(noMembers)
                 .then(Mono.defer(() -> last.mayHaveCopies() ? Mono.just(last.existing()) : marks.replaceAll(names)))
                 .map(count -> new ExistingData(marks, count));

@@ -17,10 +17,22 @@ import java.util.List;
  */
 public record MovePlan(
         MoveSource source,
+        Request request,
         ComponentManifest cluster,
         ComponentManifest locks,
         ComponentManifest state,
         ComponentManifest broker,
         List<ComponentManifest> keptStore,
         Duration lease,
-        Duration patience) {}
+        Duration patience) {
+
+    /** What the user has asked for. */
+    public enum Request {
+        /** Nothing, so the data moves only into a cluster in which the application has none. */
+        NONE,
+        /** One move, which adds to what the cluster has. */
+        ONCE,
+        /** One move for the files of each replica. */
+        EACH_FILE
+    }
+}

@@ -42,6 +42,16 @@ record MoveRecord(Phase phase, String source, String fingerprint, long existing,
         return new MoveRecord(Phase.MOVED, source, fingerprint, existing, end.toEpochMilli() + 1, eventFile);
     }
 
+    /** For one more move, to which all earlier copies are the cluster's own data. */
+    MoveRecord beforeAnother() {
+        return new MoveRecord(phase, source, fingerprint, -1, ended, 0);
+    }
+
+    /** Says that a server has no data to move. */
+    static MoveRecord foundEmpty(String source) {
+        return new MoveRecord(Phase.NONE, source, "", -1, 0, 0);
+    }
+
     MoveRecord withEventFile(long version) {
         return new MoveRecord(phase, source, fingerprint, existing, ended, version);
     }

@@ -23,13 +23,15 @@ public final class MoveRecordStore {
         this.name = "move/" + app.namespaceOrDefault() + "/" + app.appId();
     }
 
-    /** Fails with {@link MoveException} if the cluster may have only a part of the application's data. */
+    /** Fails with {@link DataLocationException} if the cluster may have only a part of the application's data. */
     public Mono<Void> requireNoMove() {
         return read().filter(record -> record.phase() == MoveRecord.Phase.MOVING)
-                .flatMap(record -> Mono.error(new MoveException(
-                        "The move of this application's data from " + record.source()
-                                + " into the cluster is not complete, so no instance may use that data.",
-                        "Start with inlay.cluster.move-from, which waits for the move or resumes it.")));
+                .flatMap(
+                        record -> Mono.error(
+                                new DataLocationException(
+                                        "The move of this application's data from " + record.source()
+                                                + " into the cluster is not complete, so no instance may use that data.",
+                                        "Start again when the move has ended. If it was interrupted, first start the instance that has begun it.")));
     }
 
     /** Is also the key of the lock that the moving instance holds. */

@@ -5,9 +5,10 @@ import dev.inlay.cluster.internal.RunningInstances;
 import dev.inlay.component.ComponentManifest;
 import dev.inlay.state.StateStore;
 import java.util.function.Supplier;
+import reactor.core.publisher.Flux;
 import reactor.core.publisher.Mono;
 
-/** The conditions under which a move would lose data. Each check fails with a {@link MoveException}. */
+/** The conditions under which a move would lose data. Each check fails with a {@link DataLocationException}. */
 record MoveRefusals(MovePlan plan, MoveComponents components, RunningInstances running) {
 
     private static final String STOP_IT = "Stop it, and start again.";
@@ -15,9 +16,30 @@ record MoveRefusals(MovePlan plan, MoveComponents components, RunningInstances r
     Mono<Void> requireNoMembers(ClusterStore cluster) {
         return refuseIf(
                 running.hasMembers(cluster),
-                () -> new MoveException(
-                        "Instances of this application are running in the cluster, and would work on a part of the data during the move.",
-                        "Stop all of them, and start again."));
+                () -> plan.request() == MovePlan.Request.NONE
+                        ? bothHaveData()
+                        : new DataLocationException(
+                                "Instances of this application are running in the cluster, and would work on a part of the data during the move.",
+                                "Stop all of them, and start again."));
+    }
+
+    /**
+     * A file may be that of a developer who has connected to a shared database, so it is not added to other data unasked.
+     *
+     * @param existing the names of what the cluster has
+     */
+    Mono<Void> requireRequestOrNoData(MoveRecord last, Flux<String> existing) {
+        return plan.request() != MovePlan.Request.NONE || last.mayHaveCopies()
+                ? Mono.empty()
+                : refuseIf(existing.hasElements(), this::bothHaveData);
+    }
+
+    private DataLocationException bothHaveData() {
+        return new DataLocationException(
+                "This application has data in " + plan.source().name()
+                        + ", and has run in this database without that data.",
+                "To add that data, stop all instances, and start with inlay.cluster.move-from=file."
+                        + "\nTo start without that data, set inlay.cluster.move-from=none.");
     }
 
     /** Moves with and without state have their {@link Marks} in different places. */
@@ -25,7 +47,7 @@ record MoveRefusals(MovePlan plan, MoveComponents components, RunningInstances r
         boolean hadState = !last.fingerprint().isEmpty();
         return refuseIf(
                 Mono.just(last.mayHaveCopies() && hadState != (plan.source().state() != null)),
-                () -> new MoveException(
+                () -> new DataLocationException(
                         "The interrupted move from " + last.source() + " began " + (hadState ? "without" : "with")
                                 + " a configured state store, so this instance cannot tell its copies from the cluster's own data.",
                         (hadState ? "Remove" : "Restore") + " the component '"
@@ -39,10 +61,12 @@ record MoveRefusals(MovePlan plan, MoveComponents components, RunningInstances r
         }
         String probe = RunningInstances.probeKey(running.app());
         return refuseIf(
-                components.withState(replaced, state -> new StateKeys(running.app(), state.owner())
-                        .all(state.store())
-                        .any(key -> !key.equals(probe))),
-                () -> new MoveException(
+                components.withState(
+                        replaced,
+                        state -> new StateKeys(running.app(), state.owner())
+                                .all(state.store())
+                                .any(key -> !key.equals(probe))),
+                () -> new DataLocationException(
                         "State moves only into the default store of the cluster, but the component '" + replaced.name()
                                 + "' replaces that store.",
                         "To move the state in " + plan.source().name()
@@ -75,20 +99,20 @@ record MoveRefusals(MovePlan plan, MoveComponents components, RunningInstances r
     Mono<Void> requireUnchanged(StateCopy state, KeyVersions earlier) {
         return refuseIf(
                 state.differsFrom(earlier),
-                () -> new MoveException(
+                () -> new DataLocationException(
                         "The data in " + plan.source().name()
                                 + " has changed during the move, so a former instance is still using it.",
                         STOP_IT));
     }
 
-    private MoveException formerInstanceRuns() {
-        return new MoveException(
+    private DataLocationException formerInstanceRuns() {
+        return new DataLocationException(
                 "The former instance, or another program, is still using "
                         + plan.source().name() + ". What it writes after the move would be lost.",
                 STOP_IT);
     }
 
-    private static Mono<Void> refuseIf(Mono<Boolean> condition, Supplier<MoveException> refusal) {
+    private static Mono<Void> refuseIf(Mono<Boolean> condition, Supplier<DataLocationException> refusal) {
         return condition.flatMap(holds -> holds ? Mono.error(refusal) : Mono.empty());
     }
 }

@@ -15,6 +15,7 @@ import reactor.core.publisher.Mono;
  * @param broker one on a server, which implements {@link dev.inlay.pubsub.internal.BacklogSource}; null for none
  * @param events null if the events stay where they are
  * @param file the one that has the state; null for a server
+ * @param isMarkedAsMoved whether the files of this host have been moved, into whichever cluster
  */
 public record MoveSource(
         String name,
@@ -23,7 +24,8 @@ public record MoveSource(
         @Nullable ComponentManifest cluster,
         @Nullable ComponentManifest broker,
         @Nullable EventFile events,
-        @Nullable File file) {
+        @Nullable File file,
+        boolean isMarkedAsMoved) {
 
     /**
      * A local file.
@@ -54,10 +56,5 @@ public record MoveSource(
 
     boolean isOnlyEventFile() {
         return state == null && broker == null && events != null;
-    }
-
-    boolean hasChangedAfter(Instant time) {
-        Instant changed = file == null ? null : file.changed();
-        return changed != null && changed.isAfter(time);
     }
 }

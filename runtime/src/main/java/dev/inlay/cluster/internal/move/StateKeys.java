@@ -20,7 +20,7 @@ import reactor.core.publisher.Mono;
  *
  * @param owner the prefix of the keys that belong to no actor; null for none
  */
-record StateKeys(AppIdentity app, @Nullable String owner) {
+public record StateKeys(AppIdentity app, @Nullable String owner) {
 
     private static final String SEPARATOR = "||";
 
@@ -72,6 +72,14 @@ record StateKeys(AppIdentity app, @Nullable String owner) {
                                 .matcher(key)
                                 .region(prefix().length(), key.length())
                                 .lookingAt());
+    }
+
+    /** Whether a key has something that the application has stored, a job included, and not only a note of the runtime. */
+    public boolean isWork(String key) {
+        String jobs = prefix() + InternalActorTypes.PREFIX + "jobs";
+        return (isData(key) && !key.startsWith(InternalActorTypes.PREFIX))
+                || key.startsWith(jobs + SEPARATOR)
+                || key.startsWith(jobs + "-failed" + SEPARATOR);
     }
 
     /**

@@ -132,7 +132,7 @@ final class RemovedMethods {
                         || TaskNames.methodOf(trigger.job().getName()) != null)
                 && workerWarnings.tryAcquire()) {
             LoopThread.LOG.warn(
-                    "Jobs of the method '{}' are due, but this instance does not run that method, and shares its jobs with no other (cure: set inlay.cluster.store here and in a worker, or check inlay.jobs.include and inlay.jobs.exclude)",
+                    "Jobs of the method '{}' are due, but this instance does not run that method, and shares its jobs with no other (cure: form a cluster with a worker, or check inlay.jobs.include and inlay.jobs.exclude)",
                     JobKeys.methodOf(target));
         }
     }

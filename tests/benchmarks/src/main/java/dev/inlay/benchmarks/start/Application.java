@@ -71,6 +71,7 @@ record Application(Path jar, List<String> options, Path home, List<String> prope
     private void complete(String... arguments) throws IOException {
         ProcessBuilder builder = new ProcessBuilder(command(List.of(arguments))).redirectErrorStream(true);
         builder.environment().put("HOME", home.toString());
+        builder.environment().put("INLAY_DEVELOPMENT", "true");
         Process process = builder.start();
         String output = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
         if (process.onExit().join().exitValue() != 0) {

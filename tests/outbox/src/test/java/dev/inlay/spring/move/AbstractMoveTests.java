@@ -2,8 +2,11 @@ package dev.inlay.spring.move;
 
 import static dev.inlay.spring.move.MovingShop.RUNS;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.catchThrowable;
+import static org.assertj.core.api.InstanceOfAssertFactories.THROWABLE;
 import static org.awaitility.Awaitility.await;
 
+import dev.inlay.cluster.internal.move.DataLocationException;
 import dev.inlay.job.TaskOptions;
 import dev.inlay.pubsub.PublishOptions;
 import dev.inlay.testkit.redis.EmbeddedRedis;
@@ -13,7 +16,9 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.concurrent.Executor;
+import java.util.function.Supplier;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
@@ -64,6 +69,20 @@ abstract class AbstractMoveTests {
         return start(database.moving(source).stream(), more);
     }
 
+    Shop startOn(Path otherHome, Stream<String> properties, String... more) {
+        return new Shop(MovingShop.start(MovingShop.arguments(
+                otherHome, Stream.concat(properties, Stream.of(more)).toList())));
+    }
+
+    static void assertRefused(Supplier<? extends AutoCloseable> start, String... texts) {
+        Throwable failure = catchThrowable(() -> start.get().close());
+        assertThat(Stream.iterate(failure, Objects::nonNull, Throwable::getCause))
+                .as("the causes of %s", failure)
+                .filteredOn(DataLocationException.class::isInstance)
+                .singleElement(THROWABLE)
+                .hasMessageContainingAll(texts);
+    }
+
     Path stateFile() {
         return home.resolve(".inlay/state/shop.db");
     }
@@ -112,7 +131,7 @@ abstract class AbstractMoveTests {
 
     /** Without a subscription, the broker would create its tables only at its first use. */
     void createTables(Database database) {
-        start(database.cluster(), "shop.listens=false", "inlay.start.components=all")
+        start(database.cluster(), "shop.listens=false", "inlay.start.components=all", "inlay.cluster.move-from=none")
                 .close();
     }
 }

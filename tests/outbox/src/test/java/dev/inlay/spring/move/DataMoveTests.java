@@ -129,8 +129,7 @@ class DataMoveTests extends AbstractMoveTests {
                         "workflows: 1; jobs, tasks and reminders: ",
                         "failed jobs: 1; waiting events: 21; dead letters: 1")
                 .contains("is not moved again")
-                .doesNotContain(
-                        "are kept, but not used", "were not moved", "is not in the cluster", "are not moved here");
+                .doesNotContain("were not moved", "is not in the cluster", "are not moved here");
     }
 
     /** The content of the files and of the application's keys in Redis. */
@@ -248,8 +247,7 @@ class DataMoveTests extends AbstractMoveTests {
             former.jobs().schedule("report", JobOptions.every(HOUR));
         }
         JobStatus report;
-        try (Shop member = start(database.cluster())) {
-            assertThat(output).contains("are kept, but not used", "set inlay.cluster.move-from=file");
+        try (Shop member = start(database.cluster(), "inlay.cluster.move-from=none")) {
             member.state().save("both", "new");
             member.counter("both").add(100);
             member.workflows().start(Order.class, "both", order -> order.run("new"));

@@ -12,6 +12,11 @@ record Database(String store, String url) {
         return Stream.of("spring.datasource.url=" + url, "inlay.cluster.store=" + store);
     }
 
+    /** Without a property of Inlay. */
+    Stream<String> dataSource() {
+        return Stream.of("spring.datasource.url=" + url);
+    }
+
     List<String> moving(Source source) {
         String from = "inlay.cluster.move-from=" + (source == Source.FILE ? "file" : "redis");
         return Stream.concat(Stream.concat(cluster(), source.connection()), Stream.of(from))

@@ -6,6 +6,8 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import dev.inlay.spring.move.MovingShop.Placed;
+import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -24,7 +26,8 @@ import org.springframework.context.ConfigurableApplicationContext;
 class MoveFromAnotherHostTests extends AbstractMoveTests {
 
     @Test
-    void anInstanceWithoutTheFileWaitsForTheOneThatHasIt(@TempDir Path otherHome, CapturedOutput output) {
+    void anInstanceWithoutTheFileWaitsForTheOneThatHasIt(@TempDir Path otherHome, CapturedOutput output)
+            throws IOException {
         Database database = Server.POSTGRESQL.create();
         Path file = home.resolve("own.db");
         try (Shop former = start(Stream.of(), "inlay.state.path=" + file)) {
@@ -43,11 +46,14 @@ class MoveFromAnotherHostTests extends AbstractMoveTests {
             assertThat(member.state().get("cart", String.class)).contains("tea");
         }
 
+        assertRefused(() -> start(Stream.of(), "inlay.state.path=" + file), "has been moved into a cluster");
+        Files.delete(Path.of(file + ".moved"));
         try (Shop former = start(Stream.of(), "inlay.state.path=" + file)) {
             former.state().save("cart", "coffee");
         }
-        move(Source.FILE, database, "inlay.state.path=" + file).close();
-        assertThat(output).contains("What has been written to " + file + " is not in the cluster");
+        assertRefused(
+                () -> move(Source.FILE, database, "inlay.state.path=" + file),
+                file + " has data that the cluster may lack");
     }
 
     @ParameterizedTest

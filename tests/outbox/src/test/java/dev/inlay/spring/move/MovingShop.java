@@ -14,7 +14,9 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Queue;
+import java.util.Set;
 import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.springframework.boot.WebApplicationType;
 import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
@@ -121,9 +123,14 @@ class MovingShop {
                 "inlay.isolated=false",
                 "inlay.cluster.lease=2s",
                 "HOME=" + home);
-        return Stream.concat(common, properties.stream())
+        Set<String> names = properties.stream().map(MovingShop::nameOf).collect(Collectors.toSet());
+        return Stream.concat(common.filter(each -> !names.contains(nameOf(each))), properties.stream())
                 .map(property -> "--" + property)
                 .toArray(String[]::new);
+    }
+
+    private static String nameOf(String property) {
+        return property.split("=", 2)[0];
     }
 
     static ConfigurableApplicationContext start(String... arguments) {

@@ -161,7 +161,9 @@ class ClusterSettingsTests {
     private static List<Duration> initTimeouts(ApplicationContext context) {
         ClusterComponents components =
                 new ClusterComponents(InlayProperties.Cluster.Store.POSTGRESQL, context.getBean(InlayProperties.class));
-        return Stream.concat(Stream.of(components.cluster()), components.defaults().stream())
+        return Stream.concat(
+                        Stream.of(components.cluster()),
+                        List.of(components.stateStore(), components.broker(), components.lockStore()).stream())
                 .map(ComponentManifest::initTimeout)
                 .toList();
     }

@@ -5,7 +5,11 @@ import dev.inlay.internal.sql.Session;
 import dev.inlay.jni.internal.SqliteLibrary;
 import java.nio.file.Path;
 import java.sql.Connection;
+import java.sql.ResultSet;
 import java.sql.SQLException;
+import java.sql.Statement;
+import java.util.List;
+import java.util.function.Predicate;
 import org.sqlite.SQLiteConfig;
 import org.sqlite.SQLiteErrorCode;
 import org.sqlite.SQLiteOpenMode;
@@ -40,15 +44,49 @@ public final class SqliteFiles {
 
     /** Whether the file of a broker has messages for a consumer group. False if it cannot be read. */
     public static boolean hasWaitingMessages(Path file, String group) {
-        SQLiteConfig config = new SQLiteConfig();
-        config.setReadOnly(true);
         String sql = "SELECT 1 FROM consumer_groups g WHERE g.name = ?"
                 + " AND EXISTS (SELECT 1 FROM deliveries d WHERE d.topic = g.topic AND d.name = g.name) LIMIT 1";
-        try (Connection connection = connect(file, config)) {
+        try (Connection connection = connectToRead(file)) {
             return !new Session(connection).query(sql, row -> true, group).isEmpty();
         } catch (SQLException e) {
             return false;
         }
+    }
+
+    /** The topics in the file of a broker that have a consumer group other than these two. None if it cannot be read. */
+    public static List<String> topicsOfOtherGroups(Path file, String group, String otherGroup) {
+        String sql = "SELECT DISTINCT topic FROM consumer_groups WHERE name NOT IN (?, ?)";
+        try (Connection connection = connectToRead(file)) {
+            return new Session(connection).query(sql, row -> row.require(0, String.class), group, otherGroup);
+        } catch (SQLException e) {
+            return List.of();
+        }
+    }
+
+    /** Whether the file of a state store has such a key. Stops at the first, and so is quick enough not to count for {@link #isOpen}. */
+    public static boolean hasKey(Path file, String table, Predicate<String> wanted) throws SQLException {
+        try (Connection connection = connectToRead(file);
+                Statement statement = connection.createStatement()) {
+            String exists = "SELECT 1 FROM sqlite_master WHERE type = 'table' AND name = ? COLLATE NOCASE";
+            if (new Session(connection).query(exists, row -> true, table).isEmpty()) {
+                return false;
+            }
+            try (ResultSet keys =
+                    statement.executeQuery("SELECT key FROM " + statement.enquoteIdentifier(table, true))) {
+                while (keys.next()) {
+                    if (wanted.test(keys.getString(1))) {
+                        return true;
+                    }
+                }
+                return false;
+            }
+        }
+    }
+
+    private static Connection connectToRead(Path file) throws SQLException {
+        SQLiteConfig config = new SQLiteConfig();
+        config.setReadOnly(true);
+        return connect(file, config);
     }
 
     private static Connection connect(Path file, SQLiteConfig config) throws SQLException {

@@ -1,6 +1,7 @@
 package dev.inlay.spring.internal.datasource;
 
 import dev.inlay.component.InvalidComponentException;
+import dev.inlay.error.ErrorMessages;
 import dev.inlay.internal.sql.ConnectionSource;
 import dev.inlay.internal.sql.ConnectionSource.Login;
 import dev.inlay.internal.sql.JdbcUrl;
@@ -83,6 +84,23 @@ final class BeanSource implements ConnectionSource {
     boolean mayFit() {
         // The driver of AWS Secrets Manager takes the name of a secret instead.
         return !url.startsWith("jdbc") || product.hasUrl(url);
+    }
+
+    /**
+     * Whether it does lead to that kind. Connects if the URL does not say so.
+     *
+     * @throws InvalidComponentException if it cannot
+     */
+    boolean fits() {
+        if (url.startsWith("jdbc")) {
+            return product.hasUrl(url);
+        }
+        try (Connection probe = current().getConnection()) {
+            return product.hasName(probe.getMetaData().getDatabaseProductName());
+        } catch (SQLException | RuntimeException e) {
+            throw new InvalidComponentException(
+                    "the DataSource '" + name + "' gives no connection: " + ErrorMessages.of(e), e);
+        }
     }
 
     /** Whether it certainly logs in to that database as that user, and can do so outside its pool. */

@@ -20,7 +20,9 @@ import org.slf4j.LoggerFactory;
 import org.springframework.aop.scope.ScopedProxyUtils;
 import org.springframework.beans.BeansException;
 import org.springframework.beans.factory.BeanFactoryUtils;
+import org.springframework.beans.factory.config.BeanDefinition;
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
+import org.springframework.beans.factory.support.AbstractBeanDefinition;
 import org.springframework.context.ApplicationContext;
 
 /** Chooses among the application's {@code DataSource} beans. Creates those that it looks at. */
@@ -62,9 +64,14 @@ public final class DataSourceBeans {
     }
 
     private boolean isPrimary(String name) {
+        return definitionOf(name) instanceof BeanDefinition definition && definition.isPrimary();
+    }
+
+    private @Nullable BeanDefinition definitionOf(String name) {
         return context.getAutowireCapableBeanFactory() instanceof ConfigurableListableBeanFactory beans
-                && beans.containsBeanDefinition(name)
-                && beans.getBeanDefinition(name).isPrimary();
+                        && beans.containsBeanDefinition(name)
+                ? beans.getBeanDefinition(name)
+                : null;
     }
 
     private boolean isQualified(String name) {
@@ -99,6 +106,26 @@ public final class DataSourceBeans {
             source = single(fittingAmong(names.stream()));
         }
         return source == null ? null : source.prepared();
+    }
+
+    /**
+     * Whether the application's own database is of the wanted kind: that of the qualified bean, or else of the primary one, or else of any
+     * that Spring injects without a qualifier.
+     *
+     * @throws InvalidComponentException if that cannot be told
+     */
+    public boolean isMainDatabase() {
+        return Stream.<Predicate<String>>of(this::isQualified, this::isPrimary, this::isDefaultCandidate)
+                .map(rank -> names.stream().filter(rank).toList())
+                .filter(beans -> !beans.isEmpty())
+                .limit(1)
+                .flatMap(List::stream)
+                .map(this::defaultOf)
+                .anyMatch(BeanSource::fits);
+    }
+
+    private boolean isDefaultCandidate(String name) {
+        return !(definitionOf(name) instanceof AbstractBeanDefinition definition) || definition.isDefaultCandidate();
     }
 
     private List<BeanSource> fittingAmong(Stream<String> beans) {
@@ -145,10 +172,11 @@ public final class DataSourceBeans {
     }
 
     private Stream<BeanSource> sources(long targetsOfEachBean) {
-        return names.stream().flatMap(name -> ifReadable(name, () -> targetsOf(name))
-                .flatMap(List::stream)
-                .limit(targetsOfEachBean)
-                .flatMap(target -> ifReadable(name, () -> new BeanSource(name, product, target))));
+        return names.stream()
+                .flatMap(name -> ifReadable(name, () -> targetsOf(name))
+                        .flatMap(List::stream)
+                        .limit(targetsOfEachBean)
+                        .flatMap(target -> ifReadable(name, () -> new BeanSource(name, product, target))));
     }
 
     /** A bean may depend on the runtime, and a router on a tenant. */

@@ -108,7 +108,7 @@ public final class StartupSummary implements ApplicationListener<AvailabilityCha
         } else if (cluster == null) {
             return runtime.client(RuntimeActors.class).areShared()
                     ? "a placement service assigns actors and workflows to the instances"
-                    : "none, so this instance runs all actors, workflows and jobs (for several instances, set inlay.cluster.store)";
+                    : "none, so this instance runs all actors, workflows and jobs (several instances need a shared database)";
         }
         List<String> members = cluster.members().stream()
                 .map(member -> member.app().appId() + port(member.address()))

@@ -2,19 +2,19 @@ package dev.inlay.cluster.internal.move;
 
 import org.jspecify.annotations.Nullable;
 
-/** Data cannot be moved into a cluster, or is only partly there. */
-public final class MoveException extends RuntimeException {
+/** The application has no store for its data, would start beside data that it does not see, or cannot move that data. */
+public final class DataLocationException extends RuntimeException {
 
     private static final long serialVersionUID = 1;
 
     private final String problem;
     private final String cure;
 
-    MoveException(String problem, String cure) {
+    public DataLocationException(String problem, String cure) {
         this(problem, cure, null);
     }
 
-    MoveException(String problem, String cure, @Nullable Throwable cause) {
+    public DataLocationException(String problem, String cure, @Nullable Throwable cause) {
         super(problem + "\n" + cure, cause);
         this.problem = problem;
         this.cure = cure;

@@ -1,0 +1,112 @@
+package dev.inlay.spring.autoconfigure;
+
+import dev.inlay.actor.typed.ActorClass;
+import dev.inlay.internal.bytecode.ClassFiles;
+import dev.inlay.spring.internal.workflow.WorkflowType;
+import java.io.IOException;
+import java.util.EnumSet;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.stream.Stream;
+import org.springframework.beans.factory.CannotLoadBeanClassException;
+import org.springframework.beans.factory.ListableBeanFactory;
+import org.springframework.core.NativeDetector;
+import org.springframework.util.ClassUtils;
+
+/**
+ * What the application stores through Inlay, as far as the class files of its beans show it. No bean is created for that.
+ *
+ * @param eventConstants the constants of the classes that publish or subscribe, among which are the names of most topics
+ */
+record StorageUse(Set<Kind> kinds, Set<String> eventConstants) {
+
+    private static final List<String> LIBRARIES =
+            List.of("java.", "jakarta.", "org.springframework.", "io.micrometer.");
+
+    enum Kind {
+        STATE("dev/inlay/state/", "dev/inlay/spring/data/"),
+        /** Jobs, actors and workflows. */
+        BACKGROUND("dev/inlay/job/", "dev/inlay/actor/", "dev/inlay/workflow/"),
+        EVENTS("dev/inlay/pubsub/"),
+        LOCKS("dev/inlay/lock/"),
+        /** Something of the above, perhaps. */
+        UNKNOWN("dev/inlay/InlayRuntime;", "dev/inlay/spring/outbox/");
+
+        @SuppressWarnings("ImmutableEnumChecker") // List.of
+        private final List<String> types;
+
+        Kind(String... types) {
+            this.types = List.of(types);
+        }
+
+        private boolean isIn(String constant) {
+            return types.stream().anyMatch(constant::contains);
+        }
+    }
+
+    /** @param servesApi whether other programs can store through this one */
+    static StorageUse of(ListableBeanFactory beans, boolean servesApi) {
+        StorageUse use = new StorageUse(EnumSet.noneOf(Kind.class), new HashSet<>());
+        if (servesApi || NativeDetector.inNativeImage()) {
+            use.kinds.add(Kind.UNKNOWN);
+        }
+        Set<Class<?>> seen = new HashSet<>();
+        for (String name : beans.getBeanDefinitionNames()) {
+            try {
+                Class<?> type = beans.getType(name, false);
+                if (type == ActorClass.class || type == WorkflowType.class) {
+                    use.kinds.add(Kind.BACKGROUND);
+                } else if (type != null && !isOfInlay(name, type)) {
+                    use.read(ClassUtils.getUserClass(type), seen);
+                }
+            } catch (LinkageError | CannotLoadBeanClassException optionalLibrary) {
+                // A bean that is never created may refer to classes that are missing.
+            } catch (IOException | IllegalArgumentException unreadable) {
+                use.kinds.add(Kind.UNKNOWN);
+            }
+        }
+        return use;
+    }
+
+    /** The package does not tell, because the samples are in it, too. */
+    private static boolean isOfInlay(String bean, Class<?> type) {
+        return type.getName().startsWith("dev.inlay.")
+                && (bean.startsWith("inlay") || bean.contains("AutoConfiguration"));
+    }
+
+    private void read(Class<?> type, Set<Class<?>> seen) throws IOException {
+        if (LIBRARIES.stream().anyMatch(type.getName()::startsWith) || !seen.add(type)) {
+            return;
+        }
+        List<String> constants = ClassFiles.constantsOf(type);
+        List<String> ofInlay =
+                constants.stream().filter(each -> each.contains("dev/inlay/")).toList();
+        Stream.of(Kind.values())
+                .filter(kind -> ofInlay.stream().anyMatch(kind::isIn))
+                .forEach(kinds::add);
+        if (ofInlay.stream().anyMatch(Kind.EVENTS::isIn)) {
+            eventConstants.addAll(constants);
+        }
+        for (Class<?> implemented : type.getInterfaces()) {
+            read(implemented, seen);
+        }
+        if (type.getSuperclass() != null) {
+            read(type.getSuperclass(), seen);
+        }
+    }
+
+    boolean storesNothing() {
+        return kinds.isEmpty();
+    }
+
+    /** Whether a class certainly has code for this. */
+    boolean has(Kind kind) {
+        return kinds.contains(kind);
+    }
+
+    /** Whether the application may need a store for state, jobs, actors or workflows. */
+    boolean mayNeedStateStore() {
+        return has(Kind.STATE) || has(Kind.BACKGROUND) || has(Kind.UNKNOWN);
+    }
+}

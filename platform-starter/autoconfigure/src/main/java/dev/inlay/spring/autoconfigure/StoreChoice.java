@@ -1,0 +1,126 @@
+package dev.inlay.spring.autoconfigure;
+
+import dev.inlay.cluster.internal.move.DataLocationException;
+import dev.inlay.component.AppIdentity;
+import dev.inlay.component.InvalidComponentException;
+import dev.inlay.internal.sql.SqlProduct;
+import dev.inlay.spring.Deployment;
+import dev.inlay.spring.InlayProperties;
+import dev.inlay.spring.InlayProperties.Cluster.Store;
+import dev.inlay.spring.internal.LateLookup;
+import dev.inlay.spring.internal.datasource.DataSourceBeans;
+import java.util.Set;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+import org.springframework.beans.BeansException;
+import org.springframework.context.ApplicationContext;
+import org.springframework.core.env.Environment;
+import org.springframework.util.ClassUtils;
+
+/** Decides whether the application forms a cluster, and whether local files may be its default stores. */
+final class StoreChoice {
+
+    static final String NO_CLUSTER = "To keep Inlay's data out of that database, set inlay.cluster.store=none.";
+
+    private final InlayProperties properties;
+    private final Deployment deployment;
+    private final Supplier<StorageUse> use;
+    private final @Nullable Store cluster;
+
+    /** Whether the application would form a cluster if its beans stored anything. */
+    private final boolean hasUnusedDatabase;
+
+    /** Before there are beans, only the properties count. */
+    StoreChoice(InlayProperties properties, Deployment deployment) {
+        this(properties, deployment, () -> new StorageUse(Set.of(), Set.of()), null);
+    }
+
+    /** @param database that of the application, unless the properties say where the data is */
+    private StoreChoice(
+            InlayProperties properties, Deployment deployment, Supplier<StorageUse> use, @Nullable Store database) {
+        this.properties = properties;
+        this.deployment = deployment;
+        this.use = use;
+        InlayProperties.Cluster settings = properties.cluster();
+        this.hasUnusedDatabase = database != null
+                && settings.role() != InlayProperties.Cluster.Role.CLIENT
+                && settings.moveFrom() == null
+                && use.get().storesNothing();
+        Store chosen = settings.store() == null && !hasUnusedDatabase ? database : settings.store();
+        this.cluster = properties.isolated() || chosen == Store.NONE ? null : chosen;
+    }
+
+    /** Creates the application's {@code DataSource}, unless the properties say where the data is. */
+    static StoreChoice of(InlayProperties properties, AppIdentity app, ApplicationContext context) {
+        Deployment deployment = Deployment.of(context.getEnvironment(), context.getClassLoader());
+        Supplier<StorageUse> use =
+                new LateLookup<>(() -> StorageUse.of(context, properties.api().enabled()));
+        RuntimePropertiesMapper mapper = new RuntimePropertiesMapper(
+                properties, context.getEnvironment(), new StoreChoice(properties, deployment));
+        if (properties.isolated() || properties.cluster().store() != null || mapper.hasControlPlane()) {
+            return new StoreChoice(properties, deployment, use, null);
+        }
+        Store database = mapper.hasChosenFiles() ? null : databaseOf(context, use);
+        boolean isLocal = database != null && mapper.hasLocalActorStore(app);
+        return new StoreChoice(properties, deployment, use, isLocal ? null : database);
+    }
+
+    private static @Nullable Store databaseOf(ApplicationContext context, Supplier<StorageUse> use) {
+        Environment environment = context.getEnvironment();
+        try {
+            if (new DataSourceBeans(context, SqlProduct.POSTGRESQL).isMainDatabase()) {
+                return Store.POSTGRESQL;
+            }
+            if (new DataSourceBeans(context, SqlProduct.MYSQL).isMainDatabase()) {
+                return Store.MYSQL;
+            }
+        } catch (BeansException dependsOnInlay) {
+            String url = environment.getProperty("spring.datasource.url", "");
+            return SqlProduct.POSTGRESQL.hasUrl(url)
+                    ? Store.POSTGRESQL
+                    : SqlProduct.MYSQL.hasUrl(url) ? Store.MYSQL : null;
+        } catch (InvalidComponentException e) {
+            if (use.get().storesNothing()) {
+                return null;
+            }
+            throw new DataLocationException(
+                    "Inlay keeps its data in the application's database, but " + e.getMessage() + ".", NO_CLUSTER, e);
+        }
+        boolean hasR2dbc = ClassUtils.isPresent("io.r2dbc.spi.ConnectionFactory", context.getClassLoader())
+                && environment.getProperty("spring.r2dbc.url", "").matches("r2dbcs?:(\\w+:)*postgres(ql)?://.*");
+        return hasR2dbc ? Store.POSTGRESQL : null;
+    }
+
+    /** The database of the cluster; null if there is none. */
+    @Nullable Store cluster() {
+        return cluster;
+    }
+
+    /** Whether no property has asked for the {@link #cluster}. */
+    boolean isAutomatic() {
+        return cluster != null && properties.cluster().store() == null;
+    }
+
+    Deployment deployment() {
+        return deployment;
+    }
+
+    boolean isDevelopment() {
+        return deployment.isDevelopment();
+    }
+
+    /** The first call reads the class files of the beans. */
+    StorageUse use() {
+        return use.get();
+    }
+
+    /** A call that the beans do not show must fail, or its data would be left behind when the application forms its cluster. */
+    boolean allowsOtherDefaults() {
+        return !hasUnusedDatabase || isDevelopment();
+    }
+
+    /** Whether local files are the last default, although no property has chosen them. */
+    boolean allowsFiles() {
+        return deployment.place() == null && !properties.kubernetes().enabled() && allowsOtherDefaults();
+    }
+}

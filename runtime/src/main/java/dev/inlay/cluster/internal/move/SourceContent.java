@@ -1,0 +1,42 @@
+package dev.inlay.cluster.internal.move;
+
+import dev.inlay.cluster.internal.RunningInstances;
+import dev.inlay.component.AppIdentity;
+import dev.inlay.component.ComponentManifest;
+import dev.inlay.pubsub.MessageBroker;
+import dev.inlay.pubsub.internal.BacklogSource;
+import dev.inlay.time.TimeSource;
+import reactor.core.publisher.Mono;
+
+/** Reads whether a {@link MoveSource} has data that the cluster lacks. */
+record SourceContent(MoveSource source, AppIdentity app, MoveComponents components, TimeSource time) {
+
+    /** Whether the server has a key or a waiting event of the application. Scans all keys of a server that has none. */
+    Mono<Boolean> hasDataOnServer() {
+        Mono<Boolean> inState = Mono.justOrEmpty(source.state())
+                .flatMap(store -> components.withState(
+                        store,
+                        state -> new StateKeys(app, state.owner())
+                                .all(state.store())
+                                .any(key -> !key.equals(RunningInstances.probeKey(app)))));
+        Mono<Boolean> inBroker = Mono.justOrEmpty(source.broker())
+                .flatMap(broker -> components.with(
+                        MessageBroker.class, broker, from -> EventCopy.hasMessages((BacklogSource) from, app)));
+        return inState.concatWith(inBroker).hasElement(true);
+    }
+
+    /** Whether this instance has a file with state, and that is not the file which the move has read, or has changed since. */
+    Mono<Boolean> hasOtherStateFile(MoveRecord moved) {
+        ComponentManifest file = source.state();
+        if (file == null || source.file() == null || source.isMissing() || source.isMarkedAsMoved()) {
+            return Mono.just(false);
+        }
+        return components.withState(file, state -> {
+            StateKeys keys = new StateKeys(app, state.owner());
+            Mono<Boolean> differs = new StateCopy(state.store(), true, state.store(), keys, time)
+                    .versions(new MoveCounts())
+                    .map(versions -> !versions.fingerprint().equals(moved.fingerprint()));
+            return keys.all(state.store()).any(keys::isWork).flatMap(hasWork -> hasWork ? differs : Mono.just(false));
+        });
+    }
+}

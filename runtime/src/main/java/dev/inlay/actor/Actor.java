@@ -53,7 +53,7 @@ public @interface Actor {
     /**
      * The time that calls in progress get to finish when their instance shuts down. Longer calls are cancelled.
      *
-     * @return a duration such as {@code 5s}, or an empty string for {@code inlay.actors.drain-timeout}, which is 2
+     * @return a duration such as {@code 5s}, or an empty string for {@code inlay.actors.drain-timeout}, which is 7
      *     seconds by default
      */
     String drainTimeout() default "";
@@ -64,7 +64,7 @@ public @interface Actor {
      * deactivated.
      *
      * @return a duration such as {@code 30s}, or an empty string for {@code inlay.actors.call-timeout}, which is
-     *     unlimited by default
+     *     30 seconds by default; {@code 0} for no limit
      */
     String callTimeout() default "";
 

@@ -14,6 +14,11 @@ public interface BacklogSource {
     /** The topics in which a consumer group exists. */
     Flux<String> topics(String group);
 
+    /** All topics on a server, also those of other applications. None for a file. */
+    default Flux<String> topicsOnServer() {
+        return Flux.empty();
+    }
+
     /** All messages that a group has not acknowledged, in their order. They are read as they are requested. */
     Flux<Waiting> waiting(String topic, String group);
 }

@@ -198,9 +198,14 @@ final class RedisBroker implements MessageBroker, BacklogSource {
 
     @Override
     public Flux<String> topics(String group) {
+        return topicsOnServer()
+                .filterWhen(topic -> countWaiting(topic, group).hasElement().onErrorMap(failures::ofBroker));
+    }
+
+    @Override
+    public Flux<String> topicsOnServer() {
         return Flux.defer(() -> link().scan(KeyScanArgs.Builder.type("stream").limit(KeyPattern.STEP)))
                 .distinct()
-                .filterWhen(topic -> countWaiting(topic, group).hasElement())
                 .onErrorMap(failures::ofBroker);
     }
 

@@ -17,6 +17,7 @@ import dev.inlay.state.internal.InProcessStores;
 import java.time.Duration;
 import java.util.List;
 import java.util.Locale;
+import java.util.Set;
 import java.util.stream.Stream;
 import org.springframework.boot.context.properties.source.InvalidConfigurationPropertyValueException;
 import org.springframework.boot.ssl.SslBundles;
@@ -208,7 +209,7 @@ final class ClusterConfigurer {
         InlayProperties.Cluster.Source from = mapper.moveFrom();
         if (from == null) {
             if (hasRedis() && (components.store() != Store.REDIS || hasField("redisHost"))) {
-                move.requireEmptyRedis();
+                move.requireEmptyRedis(choice.isAutomatic() ? choice.use().eventConstants() : Set.of());
             }
             if (choice.isAutomatic()) {
                 move.requireNoSharedTopics(choice.use());

@@ -16,6 +16,7 @@ import dev.inlay.time.TimeSource;
 import java.nio.file.Files;
 import java.util.List;
 import java.util.Locale;
+import java.util.Set;
 import org.springframework.boot.context.properties.source.InvalidConfigurationPropertyValueException;
 
 /**
@@ -53,13 +54,13 @@ record ClusterMove(
     }
 
     /** Nothing moves from Redis by itself: a former instance that only saves state there cannot be told from one that has stopped. */
-    void requireEmptyRedis() {
+    void requireEmptyRedis(Set<String> topics) {
         String cure = components.store() == Store.REDIS
                 ? "To keep using that Redis, remove inlay.cluster.metadata.redisHost."
                 : "To move the data into the database, stop all instances, and start with inlay.cluster.move-from=redis."
-                        + "\nTo keep using Redis, set inlay.cluster.store=redis.";
+                        + "\nTo keep using Redis, set inlay.cluster.store=redis, or only for events inlay.components.pubsub.type=pubsub.redis.";
         dataMove(former.inRedis(true), MovePlan.Request.NONE)
-                .requireEmptyServer(cure + "\n" + START_WITHOUT)
+                .requireEmptyServer(topics, cure + "\n" + START_WITHOUT)
                 .block();
     }
 

@@ -19,8 +19,8 @@ record FormerFileCheck(RuntimePropertiesMapper mapper, StoreChoice choice, Local
                 throw new DataLocationException(
                         "The data in " + file + " has been moved into a cluster, which this start does not have."
                                 + " The file is outdated, and its tasks would run again.",
-                        "Start with the database of that cluster.\nTo start without data, delete " + file
-                                + "*. To use the outdated data, delete only " + files.moveMarker() + ".");
+                        "Start with the database of that cluster, which under inlay run needs inlay.cluster.store.\nTo start without data, delete "
+                                + file + "*. To use the outdated data, delete only " + files.moveMarker() + ".");
             }
         } else if (mapper.moveFrom() == null) {
             if (isInRedis(embedded.name(), "state", runtime) && choice.use().mayNeedStateStore() && files.hasState()) {

@@ -45,7 +45,7 @@ record MissingStoreCheck(InlayProperties properties, RuntimePropertiesMapper map
     }
 
     private DataLocationException refusal(String place, String data, String consent) {
-        boolean isAutomatic = properties.cluster().store() == null && !mapper.hasControlPlane();
+        boolean isAutomatic = properties.cluster().store() == null;
         return new DataLocationException(
                 "This application runs " + place + ", and has no database for " + data
                         + ". Other instances would not see a local file, and the next deployment can delete it.",

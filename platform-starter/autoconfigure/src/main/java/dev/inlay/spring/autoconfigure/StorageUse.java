@@ -72,7 +72,11 @@ record StorageUse(Set<Kind> kinds, Set<String> eventConstants) {
     /** The package does not tell, because the samples are in it, too. */
     private static boolean isOfInlay(String bean, Class<?> type) {
         return type.getName().startsWith("dev.inlay.")
-                && (bean.startsWith("inlay") || bean.contains("AutoConfiguration"));
+                && (bean.startsWith("inlay") || bean.contains("AutoConfiguration") || isBlockingClient(bean, type));
+    }
+
+    private static boolean isBlockingClient(String bean, Class<?> type) {
+        return bean.equals(type.getName()) && type.getSimpleName().startsWith("Blocking");
     }
 
     private void read(Class<?> type, Set<Class<?>> seen) throws IOException {

@@ -57,7 +57,9 @@ final class StoreChoice {
                 new LateLookup<>(() -> StorageUse.of(context, properties.api().enabled()));
         RuntimePropertiesMapper mapper = new RuntimePropertiesMapper(
                 properties, context.getEnvironment(), new StoreChoice(properties, deployment));
-        if (properties.isolated() || properties.cluster().store() != null || mapper.hasControlPlane()) {
+        // The applications of inlay run reach each other's events through the file, whichever databases they have.
+        boolean isLocalRun = mapper.hasControlPlane() && deployment.isDevelopment();
+        if (properties.isolated() || properties.cluster().store() != null || isLocalRun) {
             return new StoreChoice(properties, deployment, use, null);
         }
         Store database = mapper.hasChosenFiles() ? null : databaseOf(context, use);

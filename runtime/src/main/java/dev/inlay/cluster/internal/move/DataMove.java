@@ -14,6 +14,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Objects;
+import java.util.Set;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Function;
@@ -63,9 +64,11 @@ public final class DataMove {
     /**
      * Fails with {@link DataLocationException} if the source, a server, has data and nothing has been moved. The cluster remembers an empty
      * source, so the server is searched only once.
+     *
+     * @param topics those through which the application may have reached others
      */
-    public Mono<Void> requireEmptyServer(String cure) {
-        Mono<Boolean> hasData = content.hasDataOnServer()
+    public Mono<Void> requireEmptyServer(Set<String> topics, String cure) {
+        Mono<Boolean> hasData = content.hasDataOnServer(topics)
                 .onErrorMap(error -> new DataLocationException(
                         "This application may have data in " + source.name() + ", which cannot be searched: "
                                 + ErrorMessages.of(error),
@@ -118,6 +121,10 @@ public final class DataMove {
 
     private Mono<Boolean> unlessMoved(MoveRecordStore records, Function<MoveRecord, Mono<Boolean>> move) {
         return records.read().flatMap(last -> {
+            boolean isOtherMove = last.phase() == Phase.MOVING && !last.source().equals(source.name());
+            if (isOtherMove && plan.request() == MovePlan.Request.NONE) {
+                return records.requireNoMove().then(unlessMoved(records, move));
+            }
             if (last.phase() != Phase.MOVED) {
                 // The data is in another database, which the user has replaced by this one.
                 boolean isOutdated = source.isMarkedAsMoved() && plan.request() == MovePlan.Request.NONE;

@@ -6,13 +6,14 @@ import dev.inlay.component.ComponentManifest;
 import dev.inlay.pubsub.MessageBroker;
 import dev.inlay.pubsub.internal.BacklogSource;
 import dev.inlay.time.TimeSource;
+import java.util.Set;
 import reactor.core.publisher.Mono;
 
 /** Reads whether a {@link MoveSource} has data that the cluster lacks. */
 record SourceContent(MoveSource source, AppIdentity app, MoveComponents components, TimeSource time) {
 
-    /** Whether the server has a key or a waiting event of the application. Scans all keys of a server that has none. */
-    Mono<Boolean> hasDataOnServer() {
+    /** Whether the server has a key or a waiting event of the application, or one of these topics. Scans all keys if it has none. */
+    Mono<Boolean> hasDataOnServer(Set<String> topics) {
         Mono<Boolean> inState = Mono.justOrEmpty(source.state())
                 .flatMap(store -> components.withState(
                         store,
@@ -20,9 +21,16 @@ record SourceContent(MoveSource source, AppIdentity app, MoveComponents componen
                                 .all(state.store())
                                 .any(key -> !key.equals(RunningInstances.probeKey(app)))));
         Mono<Boolean> inBroker = Mono.justOrEmpty(source.broker())
-                .flatMap(broker -> components.with(
-                        MessageBroker.class, broker, from -> EventCopy.hasMessages((BacklogSource) from, app)));
+                .flatMap(broker ->
+                        components.with(MessageBroker.class, broker, from -> hasEvents((BacklogSource) from, topics)));
         return inState.concatWith(inBroker).hasElement(true);
+    }
+
+    private Mono<Boolean> hasEvents(BacklogSource broker, Set<String> topics) {
+        return broker.topicsOnServer()
+                .any(topics::contains)
+                .concatWith(EventCopy.hasMessages(broker, app))
+                .hasElement(true);
     }
 
     /** Whether this instance has a file with state, and that is not the file which the move has read, or has changed since. */

@@ -37,6 +37,7 @@ abstract class AbstractMoveTests {
     static final Duration HOUR = Duration.ofHours(1);
     static final TaskOptions LATER = TaskOptions.after(Duration.ofDays(1));
     static final String STATE_IN_REDIS = "inlay.components.statestore.type=state.redis";
+    static final String WITHOUT_MOVE = "inlay.cluster.move-from=none";
     static final Executor NEW_THREAD = task -> new Thread(task).start();
 
     /** Ends with the JVM. */
@@ -110,9 +111,9 @@ abstract class AbstractMoveTests {
     }
 
     /** Each is so large that it is copied in a transaction of its own. */
-    void leaveEvents(Source source, int first, int end) {
-        subscribe(source);
-        try (Shop former = start(source.properties(), "shop.listens=false")) {
+    void leaveEvents(Source source, int first, int end, String... properties) {
+        subscribe(source, properties);
+        try (Shop former = start(Stream.concat(source.properties(), Stream.of(properties)), "shop.listens=false")) {
             for (int n = first; n < end; n++) {
                 Map<String, Object> event = Map.of("number", n, "text", "x".repeat(200_000));
                 former.events().publish("pubsub", "orders", event, PublishOptions.DEFAULT.withKey("ann"));
@@ -131,7 +132,7 @@ abstract class AbstractMoveTests {
 
     /** Without a subscription, the broker would create its tables only at its first use. */
     void createTables(Database database) {
-        start(database.cluster(), "shop.listens=false", "inlay.start.components=all", "inlay.cluster.move-from=none")
+        start(database.cluster(), "shop.listens=false", "inlay.start.components=all", WITHOUT_MOVE)
                 .close();
     }
 }

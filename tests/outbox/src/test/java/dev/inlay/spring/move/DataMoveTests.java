@@ -247,7 +247,7 @@ class DataMoveTests extends AbstractMoveTests {
             former.jobs().schedule("report", JobOptions.every(HOUR));
         }
         JobStatus report;
-        try (Shop member = start(database.cluster(), "inlay.cluster.move-from=none")) {
+        try (Shop member = start(database.cluster(), WITHOUT_MOVE)) {
             member.state().save("both", "new");
             member.counter("both").add(100);
             member.workflows().start(Order.class, "both", order -> order.run("new"));

@@ -32,14 +32,14 @@ class ResumedMoveTests extends AbstractMoveTests {
         try (Shop former = start(Stream.of())) {
             former.state().saveAll(Map.of("changed", "old", "deleted", "old", tooLong, "old"));
         }
-        try (Shop member = start(database.cluster())) {
+        try (Shop member = start(database.cluster(), WITHOUT_MOVE)) {
             member.state().save("own", "new");
         }
 
         assertThatThrownBy(() -> move(Source.FILE, database))
                 .hasStackTraceContaining("the key 'shop||" + tooLong + "' cannot be stored");
         assertThat(database.count("inlay_state where id = 'shop||deleted'")).isOne();
-        assertThatThrownBy(() -> start(database.cluster())).hasStackTraceContaining("is not complete");
+        assertThatThrownBy(() -> start(database.cluster(), WITHOUT_MOVE)).hasStackTraceContaining("is not complete");
 
         try (Shop former = start(Stream.of())) {
             former.state().save("changed", "new");
@@ -114,7 +114,7 @@ class ResumedMoveTests extends AbstractMoveTests {
     }
 
     @Test
-    void aMoveThatStopsAmongTheEventsGoesOnWithTheNextOne(CapturedOutput output) {
+    void aMoveThatStopsAmongTheEventsGoesOnWithTheNextOne() {
         Database database = Server.POSTGRESQL.create();
         subscribe(Source.FILE);
         try (Shop former = start(Stream.of(), "shop.listens=false")) {
@@ -124,8 +124,6 @@ class ResumedMoveTests extends AbstractMoveTests {
                 former.events().publish("pubsub", "orders", Map.of("number", n, "text", "x".repeat(200_000)), large);
             }
         }
-        start(database.cluster(), "shop.listens=false").close();
-        assertThat(output).contains("Events wait for this application in " + home);
         createTables(database);
         database.jdbc().execute("alter table inlay_pubsub_messages add constraint full_disk check (id <= 3)");
 
@@ -134,7 +132,7 @@ class ResumedMoveTests extends AbstractMoveTests {
                 .isEqualTo(3);
 
         database.jdbc().execute("alter table inlay_pubsub_messages drop constraint full_disk");
-        try (Shop member = move(Source.FILE, database)) {
+        try (Shop member = start(database.dataSource())) {
             await().atMost(LIMIT).until(() -> RUNS.contains("event 5"));
             assertThat(runs("event"))
                     .isEqualTo(IntStream.range(0, 6).mapToObj(n -> "event " + n).toList());
@@ -146,7 +144,7 @@ class ResumedMoveTests extends AbstractMoveTests {
     void aResumedMoveDoublesNoEventOfATopicThatIsInTheFileAndInRedis() {
         Database database = Server.POSTGRESQL.create();
         leaveEvents(Source.REDIS, 0, 2);
-        leaveEvents(Source.REDIS_ONLY, 2, 5);
+        leaveEvents(Source.REDIS_ONLY, 2, 5, WITHOUT_MOVE);
         createTables(database);
         database.jdbc().execute("alter table inlay_pubsub_messages add constraint full_disk check (id <= 3)");
         assertThatThrownBy(() -> move(Source.REDIS, database)).hasStackTraceContaining("full_disk");

@@ -155,17 +155,26 @@ class ActorRegistrationTests {
 
     @Test
     void propertiesOfATypeOverrideItsAnnotation() {
-        assertThat(settings()).isEqualTo(new ActorType("Greeter", Duration.ofMinutes(5), Duration.ofSeconds(2), 0));
-        assertThat(settings("inlay.actors.idle-timeout=7m", "inlay.actors.drain-timeout=7s"))
-                .isEqualTo(new ActorType("Greeter", Duration.ofMinutes(5), Duration.ofSeconds(7), 0));
-        assertThat(settings("inlay.actors.types.Greeter.idle-timeout=9m"))
-                .isEqualTo(new ActorType("Greeter", Duration.ofMinutes(9), Duration.ofSeconds(2), 0));
+        assertThat(settings()).isEqualTo(greeter(5, 7));
+        assertThat(settings("inlay.actors.idle-timeout=7m", "inlay.actors.drain-timeout=2s"))
+                .isEqualTo(greeter(5, 2));
+        assertThat(settings("inlay.actors.types.Greeter.idle-timeout=9m")).isEqualTo(greeter(9, 7));
+    }
+
+    private static ActorType greeter(int idleMinutes, int drainSeconds) {
+        return new ActorType(
+                "Greeter",
+                Duration.ofMinutes(idleMinutes),
+                Duration.ofSeconds(drainSeconds),
+                0,
+                Duration.ofSeconds(30));
     }
 
     @Test
     void aCallTimeoutCanBeSetForAllTypesAndForOne() {
-        String all = "inlay.actors.call-timeout=30s";
-        assertThat(settings(all).callTimeout()).isEqualTo(Duration.ofSeconds(30));
+        String all = "inlay.actors.call-timeout=45s";
+        assertThat(settings("inlay.actors.call-timeout=0").callTimeout()).isNull();
+        assertThat(settings(all).callTimeout()).isEqualTo(Duration.ofSeconds(45));
         assertThat(settings(all, "inlay.actors.types.Greeter.call-timeout=2m").callTimeout())
                 .isEqualTo(Duration.ofMinutes(2));
         assertThat(settings(all, "inlay.actors.types.Greeter.call-timeout=0").callTimeout())

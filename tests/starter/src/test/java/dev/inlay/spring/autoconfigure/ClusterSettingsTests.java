@@ -34,7 +34,6 @@ import org.springframework.boot.ssl.pem.PemSslStoreBundle;
 import org.springframework.boot.ssl.pem.PemSslStoreDetails;
 import org.springframework.boot.test.context.FilteredClassLoader;
 import org.springframework.boot.test.context.runner.ApplicationContextRunner;
-import org.springframework.boot.test.system.CapturedOutput;
 import org.springframework.boot.test.system.OutputCaptureExtension;
 import org.springframework.context.ApplicationContext;
 import org.springframework.core.NestedExceptionUtils;
@@ -98,9 +97,12 @@ class ClusterSettingsTests {
     }
 
     @Test
-    void theDefaultsAreInPostgresEvenInKubernetesAndWithARedisWhoseStateIsNamed(CapturedOutput output) {
+    void theDefaultsAreInPostgresEvenInKubernetesAndWithARedis() {
         application(POSTGRES)
-                .withPropertyValues("spring.data.redis.host=redis.invalid", "spring.main.cloud-platform=kubernetes")
+                .withPropertyValues(
+                        "spring.data.redis.host=redis.invalid",
+                        "spring.main.cloud-platform=kubernetes",
+                        "inlay.cluster.move-from=none")
                 .run(context -> {
                     assertThat(components(context))
                             .containsExactlyInAnyOrder(
@@ -109,17 +111,12 @@ class ClusterSettingsTests {
                                     "pubsub (pubsub.postgresql/v1)",
                                     "lockstore (lock.postgresql/v1)");
                     assertThat(hostAddress(context)).as("is detected").isNull();
-                    assertThat(output)
-                            .contains("application's Redis are kept, but not used")
-                            .contains("inlay.cluster.move-from=redis", "inlay.components.statestore.type=state.redis")
-                            .doesNotContain("No state store");
                 });
     }
 
     @Test
-    void theDefaultsAreInRedisAndTheFormerFileIsNamed(CapturedOutput output) throws IOException {
-        Path file = Files.createFile(
-                Files.createDirectories(home.resolve(".inlay/state")).resolve("shop.db"));
+    void theDefaultsAreInRedisBesideAFileWithoutData() throws IOException {
+        Files.createFile(Files.createDirectories(home.resolve(".inlay/state")).resolve("shop.db"));
 
         application("inlay.cluster.store=redis", "spring.data.redis.host=redis.invalid")
                 .run(context -> assertThat(components(context))
@@ -128,8 +125,6 @@ class ClusterSettingsTests {
                                 "statestore (state.redis/v1)",
                                 "pubsub (pubsub.redis/v1)",
                                 "lockstore (lock.redis/v1)"));
-
-        assertThat(output).contains(file + " are kept, but not used").doesNotContain("Redis are kept");
     }
 
     @Test
@@ -169,13 +164,13 @@ class ClusterSettingsTests {
     }
 
     @Test
-    void aComponentOfTheApplicationReplacesTheDefault(CapturedOutput output) {
+    void aComponentOfTheApplicationReplacesTheDefault() {
         application(POSTGRES)
                 .withPropertyValues(
-                        "spring.data.redis.host=redis.invalid", "inlay.components.statestore.type=state.redis")
+                        "spring.data.redis.host=redis.invalid",
+                        "inlay.components.statestore.type=state.redis",
+                        "inlay.cluster.move-from=none")
                 .run(context -> assertThat(components(context)).contains("statestore (state.redis/v1)"));
-
-        assertThat(output).doesNotContain("are kept, but not used");
     }
 
     @Test

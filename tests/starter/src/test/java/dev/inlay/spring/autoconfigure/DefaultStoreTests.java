@@ -11,6 +11,8 @@ import dev.inlay.component.redis.RedisConnectionSettings.Cluster;
 import dev.inlay.component.redis.RedisConnectionSettings.Login;
 import dev.inlay.component.redis.RedisConnectionSettings.Sentinel;
 import dev.inlay.error.InlayException;
+import dev.inlay.lock.LockClient;
+import dev.inlay.pubsub.BlockingPublishClient;
 import dev.inlay.spring.BootClasses;
 import dev.inlay.spring.boot.InlayHealthAutoConfiguration;
 import dev.inlay.spring.boot.InlayRedisConnectionDetailsAutoConfiguration;
@@ -30,12 +32,17 @@ import java.util.Objects;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.function.Consumer;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.boot.autoconfigure.AutoConfigurations;
 import org.springframework.boot.autoconfigure.ssl.SslAutoConfiguration;
 import org.springframework.boot.test.context.FilteredClassLoader;
@@ -43,6 +50,7 @@ import org.springframework.boot.test.context.assertj.AssertableApplicationContex
 import org.springframework.boot.test.context.runner.ApplicationContextRunner;
 import org.springframework.boot.test.system.CapturedOutput;
 import org.springframework.boot.test.system.OutputCaptureExtension;
+import org.springframework.core.NestedExceptionUtils;
 import org.springframework.data.redis.core.RedisOperations;
 
 /** The state store of an application that configures none. */
@@ -325,45 +333,42 @@ class DefaultStoreTests {
                 });
     }
 
-    @Test
-    void inAClusterTheEmbeddedStoreMustBeEnabledExplicitly(CapturedOutput output) {
-        ApplicationContextRunner pod =
-                application.withPropertyValues("spring.application.name=pod", "spring.main.cloud-platform=kubernetes");
+    record Carts(StateClient state) {}
 
-        pod.run(context -> {
-            assertThatExceptionOfType(InlayException.class)
-                    .isThrownBy(() ->
-                            context.getBean(StateClient.class).save("order", 1).block(LIMIT));
-            assertThat(folder().resolve(".inlay/state/pod.db")).doesNotExist();
-        });
-        assertThat(output)
-                .contains(
-                        "Set inlay.cluster.store to postgresql, mysql or redis, or configure",
-                        "No state store is configured",
-                        "dapr.io/enabled: \"true\"",
-                        "inlay.dev/runtime",
-                        "inlay.state.embedded");
-        pod.withPropertyValues("inlay.state.embedded=true")
-                .run(context -> assertThat(defaultStore(context)).isEqualTo("statestore (state.sqlite/v1)"));
+    record Orders(ObjectProvider<BlockingPublishClient> events) {}
+
+    record Imports(LockClient locks) {}
+
+    @Test
+    void inAPodAnApplicationThatStoresNothingStartsWithoutAFile() {
+        application
+                .withPropertyValues("spring.application.name=pod", "spring.main.cloud-platform=kubernetes")
+                .run(context -> {
+                    assertThatExceptionOfType(InlayException.class)
+                            .isThrownBy(() -> context.getBean(StateClient.class)
+                                    .save("order", 1)
+                                    .block(LIMIT));
+                    assertThat(folder().resolve(".inlay/state/pod.db")).doesNotExist();
+                });
     }
 
-    @Test
-    void onAPlatformOnlyTheFilesThatNobodyHasChosenCauseAWarning(CapturedOutput output) {
-        ApplicationContextRunner dyno = application.withPropertyValues("spring.application.name=dyno", "DYNO=web.1");
-
-        dyno.withPropertyValues("inlay.state.embedded=true", "inlay.pubsub.embedded=true")
-                .run(context -> assertThat(context).hasNotFailed());
-        assertThat(output).doesNotContain("HEROKU");
-
-        dyno.withPropertyValues(
-                        "inlay.components.statestore.type=state.sqlite",
-                        "inlay.components.statestore.metadata.connectionString=" + folder().resolve("volume.db"))
-                .run(context -> assertThat(context).hasNotFailed());
-        assertThat(output).contains("HEROKU, and keeps events in local files");
-
-        dyno.run(context -> assertThat(defaultStore(context)).isEqualTo("statestore (state.sqlite/v1)"));
-        assertThat(output)
-                .containsPattern("Set inlay.cluster.store .* HEROKU, and keeps state .* and events in local files");
+    @ParameterizedTest
+    @ValueSource(classes = {Carts.class, Orders.class, Imports.class})
+    void aDeployedApplicationThatStoresWithoutADatabaseIsToldALineThatLetsItStart(Class<?> bean) {
+        for (String platform : List.of("spring.main.cloud-platform=kubernetes", "DYNO=web.1", "K_SERVICE=shop")) {
+            ApplicationContextRunner deployed =
+                    application.withPropertyValues(platform).withBean(bean);
+            deployed.run(refused -> {
+                String message = NestedExceptionUtils.getMostSpecificCause(refused.getStartupFailure())
+                        .getMessage();
+                Matcher line =
+                        Pattern.compile("may lose its data, set (\\S+)\\.\n").matcher(message);
+                assertThat(line.find()).as(message).isTrue();
+                assertThat(message.contains("dapr.io/enabled")).isEqualTo(platform.endsWith("kubernetes"));
+                deployed.withPropertyValues(line.group(1))
+                        .run(context -> assertThat(context).hasNotFailed());
+            });
+        }
     }
 
     private static String defaultStore(AssertableApplicationContext context) {

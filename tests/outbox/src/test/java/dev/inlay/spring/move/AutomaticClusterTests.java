@@ -27,7 +27,7 @@ import org.springframework.context.ConfigurableApplicationContext;
 
 /** Where the data is if no property of Inlay says so. */
 @Tag("slow")
-class DefaultStoreTests extends AbstractMoveTests {
+class AutomaticClusterTests extends AbstractMoveTests {
 
     private static final String DEPLOYED = "K_SERVICE=shop";
 
@@ -143,7 +143,7 @@ class DefaultStoreTests extends AbstractMoveTests {
         }
         assertRefused(() -> start(database.dataSource()), stateFile().toString(), "move-from=file", "move-from=none");
 
-        start(database.dataSource(), "inlay.cluster.move-from=none").close();
+        start(database.dataSource(), WITHOUT_MOVE).close();
         assertThat(database.count("inlay_cluster_documents where name like 'move/%'"))
                 .isZero();
     }
@@ -190,6 +190,18 @@ class DefaultStoreTests extends AbstractMoveTests {
         try (Shop member = start(database.dataSource(), redis)) {
             assertThat(member.state().get("cart", String.class)).contains("tea");
         }
+    }
+
+    @Test
+    void aPublisherDoesNotLeaveTheRedisInWhichAnotherApplicationSubscribes() {
+        Database database = Server.POSTGRESQL.create();
+        String[] redis = Source.REDIS.connection().toArray(String[]::new);
+        subscribe(Source.REDIS_ONLY, "spring.application.name=billing");
+
+        assertRefused(() -> start(database.dataSource(), redis), "inlay.components.pubsub.type=pubsub.redis");
+
+        start(Stream.concat(database.dataSource(), Stream.of("inlay.components.pubsub.type=pubsub.redis")), redis)
+                .close();
     }
 
     @Test

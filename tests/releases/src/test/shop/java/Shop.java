@@ -144,7 +144,8 @@ public class Shop {
                     throw new IllegalStateException(e);
                 }
             }));
-            System.out.println("> port " + (context.getBean(InlayRuntime.class).internalAddress().port() != 0));
+            var address = context.getBean(InlayRuntime.class).internalAddress();
+            System.out.println("> port " + (address != null && address.port() != 0));
             for (int round = 0; !stop.await(10, TimeUnit.MILLISECONDS); round++) {
                 try {
                     order(context, "counter" + round % 20);

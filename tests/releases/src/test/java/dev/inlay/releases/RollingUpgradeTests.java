@@ -17,6 +17,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -27,7 +28,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.springframework.jdbc.core.JdbcTemplate;
 
-/** The instances of a cluster of the newest release are replaced one by one, while each uses actors, state, events, jobs, tasks and workflows. */
+/** The instances of the newest release are replaced, in a cluster one by one, while each uses actors, state, events, jobs, tasks and workflows. */
 class RollingUpgradeTests {
 
     private static final int INSTANCES = 2;
@@ -109,6 +110,54 @@ class RollingUpgradeTests {
         }
     }
 
+    @Test
+    void anApplicationWithADataSourceFindsTheDataOfItsFilesWithoutASetting() throws IOException {
+        try (EmbeddedPostgres server = EmbeddedPostgres.builder()
+                .setPGStartupWait(Duration.ofMinutes(1))
+                .start()) {
+            String database = "--spring.datasource.url=" + server.getJdbcUrl("postgres", "postgres");
+            Path home = runSingleRelease(database);
+
+            start(home, Repository.current(), database);
+            start(Repository.current(), database);
+
+            stopAndCheckAllWork();
+        }
+    }
+
+    @Test
+    void anApplicationWithADataSourceAndDataInRedisIsToldTheOneStep() throws IOException {
+        try (EmbeddedRedis redis = EmbeddedRedis.start();
+                EmbeddedPostgres server = EmbeddedPostgres.builder()
+                        .setPGStartupWait(Duration.ofMinutes(1))
+                        .start()) {
+            String[] stores = {
+                "--spring.datasource.url=" + server.getJdbcUrl("postgres", "postgres"),
+                "--spring.data.redis.host=127.0.0.1",
+                "--spring.data.redis.port=" + redis.port()
+            };
+            Path home = runSingleRelease(stores);
+
+            Commands.Result refused = Commands.run(home, command(home, Repository.current(), stores));
+            Matcher step = Pattern.compile("start with (inlay\\S+)\\.").matcher(refused.output());
+            assertThat(step.find()).as(refused.output()).isTrue();
+            start(home, Repository.current(), with(stores, "--" + step.group(1)));
+
+            stopAndCheckAllWork();
+        }
+    }
+
+    /** Returns the home folder of an instance without a cluster, which has stopped with open workflows and waiting tasks. */
+    private Path runSingleRelease(String... store) throws IOException {
+        Repository release = Release.NEWEST.repository();
+        shop.compile(release, folder.resolve("classes"));
+        Path home = Files.createTempDirectory(folder, "home");
+        start(home, release, store);
+        stopInstances();
+        assertThat(printed("paid")).hasSizeLessThan(printed("billed").size());
+        return home;
+    }
+
     private void upgrade(String... store) throws IOException {
         startRelease(store);
         deploy(store);
@@ -162,9 +211,19 @@ class RollingUpgradeTests {
         return Stream.concat(Stream.of(arguments), Stream.of(another)).toArray(String[]::new);
     }
 
-    /** Returns when the instance has called each actor twice. */
     private void start(Repository libraries, String... store) throws IOException {
-        Path home = Files.createTempDirectory(folder, "home");
+        start(Files.createTempDirectory(folder, "home"), libraries, store);
+    }
+
+    /** Returns when the instance has called each actor twice. */
+    private void start(Path home, Repository libraries, String... store) throws IOException {
+        ChildProcess instance =
+                ChildProcess.start(command(home, libraries, store), Map.of(), home.resolve(started.size() + ".log"));
+        started.add(instance);
+        instance.awaitReady(() -> printed(instance, "ordered").size() >= 40);
+    }
+
+    private List<String> command(Path home, Repository libraries, String... store) throws IOException {
         List<String> command = Commands.java(
                 home,
                 shop.classPath(folder.resolve("classes"), libraries),
@@ -176,9 +235,7 @@ class RollingUpgradeTests {
                 // A start beside the load can stall the others on a small machine.
                 "--inlay.cluster.lease=20s");
         command.addAll(List.of(store));
-        ChildProcess instance = ChildProcess.start(command, Map.of(), home.resolve("output.log"));
-        started.add(instance);
-        instance.awaitReady(() -> printed(instance, "ordered").size() >= 40);
+        return command;
     }
 
     private List<String> printed(String word) {

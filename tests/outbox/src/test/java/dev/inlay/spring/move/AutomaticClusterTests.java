@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
+import com.example.catalog.Catalog;
 import dev.inlay.component.sqlite.internal.SqliteFiles;
-import dev.inlay.invoke.InvokeClient;
 import dev.inlay.lock.LockClient;
 import dev.inlay.state.StateStoreException;
 import java.io.IOException;
@@ -19,9 +19,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
-import org.springframework.beans.factory.annotation.Autowired;
 import org.springframework.boot.WebApplicationType;
-import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
 import org.springframework.boot.builder.SpringApplicationBuilder;
 import org.springframework.context.ConfigurableApplicationContext;
 
@@ -30,20 +28,6 @@ import org.springframework.context.ConfigurableApplicationContext;
 class AutomaticClusterTests extends AbstractMoveTests {
 
     private static final String DEPLOYED = "K_SERVICE=shop";
-
-    /** Has a DataSource, and no bean that stores anything. */
-    @EnableAutoConfiguration(
-            excludeName = {
-                "org.springframework.boot.autoconfigure.r2dbc.R2dbcAutoConfiguration",
-                "org.springframework.boot.autoconfigure.orm.jpa.HibernateJpaAutoConfiguration",
-                "org.springframework.boot.r2dbc.autoconfigure.R2dbcAutoConfiguration",
-                "org.springframework.boot.hibernate.autoconfigure.HibernateJpaAutoConfiguration"
-            })
-    static class Catalog {
-
-        @Autowired
-        InvokeClient calls;
-    }
 
     @ParameterizedTest
     @EnumSource

@@ -24,19 +24,22 @@ import reactor.core.publisher.Mono;
 final class DispatchingClient extends RedisClient {
 
     private final PrimaryTracker tracker;
+    private final Mono<Void> beforeConnect;
 
-    DispatchingClient(ClientResources resources, PrimaryTracker tracker) {
+    /** @param beforeConnect may tell the tracker the primary */
+    DispatchingClient(ClientResources resources, PrimaryTracker tracker, Mono<Void> beforeConnect) {
         super(new DerivedResources(resources, tracker, resources::reconnectDelay), new RedisURI());
         this.tracker = tracker;
+        this.beforeConnect = beforeConnect;
     }
 
     /** Lettuce asks the first Sentinel that responds, which may not know the new primary yet. */
     @Override
     protected Mono<SocketAddress> getSocketAddress(RedisURI uri) {
-        return Mono.defer(() -> {
+        return beforeConnect.then(Mono.defer(() -> {
             RedisAddress primary = tracker.lookUp();
             return super.getSocketAddress(primary == null ? uri : RedisURI.create(primary.host(), primary.port()));
-        });
+        }));
     }
 
     @Override

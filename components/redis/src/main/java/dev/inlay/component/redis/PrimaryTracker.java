@@ -35,7 +35,7 @@ final class PrimaryTracker extends FirstHandler {
     private final RateLimit reconnects;
     private final Set<Channel> channels = ConcurrentHashMap.newKeySet();
 
-    /** What the Sentinels have announced; null without them. */
+    /** What the Sentinels or a {@link RoleLookup} have announced; null without them. */
     private volatile @Nullable RedisAddress primary;
 
     /** The server of the connections that are being opened. */
@@ -54,7 +54,7 @@ final class PrimaryTracker extends FirstHandler {
         this.reconnects = new RateLimit(RECONNECT_INTERVAL, time);
     }
 
-    /** The server for a new connection; null if no Sentinel has announced one. */
+    /** The server for a new connection; null if none has been announced. */
     @Nullable RedisAddress lookUp() {
         RedisAddress current = primary;
         lookedUp = current;
@@ -62,7 +62,7 @@ final class PrimaryTracker extends FirstHandler {
     }
 
     /**
-     * Follows the Sentinels.
+     * Follows the Sentinels, or the roles of the nodes.
      *
      * @param isPromoting whether a replica is about to replace this primary
      */

@@ -19,6 +19,9 @@ public record RedisAddress(String host, int port) {
     public static final int DEFAULT_PORT = 6379;
 
     public RedisAddress {
+        if (host.startsWith("[") && host.endsWith("]")) {
+            host = host.substring(1, host.length() - 1);
+        }
         if (host.isEmpty() || port < 1 || port > 65535) {
             throw new IllegalArgumentException("'" + host + ":" + port + "' is not an address (expected: host:port)");
         }

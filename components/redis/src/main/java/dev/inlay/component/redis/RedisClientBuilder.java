@@ -104,7 +104,7 @@ final class RedisClientBuilder {
                 .toList();
     }
 
-    private static RedisURI endpoint(RedisAddress address, Login login, RedisConnectionSettings settings) {
+    static RedisURI endpoint(RedisAddress address, Login login, RedisConnectionSettings settings) {
         RedisURI uri = RedisURI.create(address.host(), address.port());
         logIn(uri, login);
         encrypt(uri, settings);

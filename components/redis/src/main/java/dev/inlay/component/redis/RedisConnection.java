@@ -1,6 +1,7 @@
 package dev.inlay.component.redis;
 
 import dev.inlay.component.redis.RedisConnectionSettings.Cluster;
+import dev.inlay.component.redis.RedisConnectionSettings.MasterReplica;
 import dev.inlay.component.redis.RedisConnectionSettings.Sentinel;
 import dev.inlay.time.TimeSource;
 import io.lettuce.core.AbstractRedisClient;
@@ -144,7 +145,17 @@ final class RedisConnection {
         }
         PrimaryTracker tracker =
                 new PrimaryTracker(resources.nettyCustomizer(), settings.address(), time.uncontrolled());
-        RedisClient single = new DispatchingClient(resources, tracker);
+        RoleLookup roles = settings.topology() instanceof MasterReplica
+                ? new RoleLookup(resources, settings, time.uncontrolled())
+                : null;
+        RedisClient single = new DispatchingClient(
+                resources,
+                tracker,
+                roles == null
+                        ? Mono.empty()
+                        : roles.primary()
+                                .doOnNext(primary -> tracker.follow(primary, false))
+                                .then());
         single.setOptions(RedisClientBuilder.options(settings));
         if (settings.topology() instanceof Sentinel sentinel) {
             SentinelWatch watch = new SentinelWatch(resources, settings, sentinel, tracker, time.uncontrolled());
@@ -154,7 +165,8 @@ final class RedisConnection {
                     null,
                     Mono.defer(() -> shutDown(watch.stop(), null)).then(shutDown(single, owned)));
         }
-        return opened(single, connect(single, settings), null, shutDown(single, owned));
+        Mono<Void> lookupClosed = roles == null ? Mono.empty() : shutDown(roles.client(), null);
+        return opened(single, connect(single, settings), null, lookupClosed.then(shutDown(single, owned)));
     }
 
     private static Mono<RedisConnection> opened(
@@ -238,9 +250,10 @@ final class RedisConnection {
     private static Flux<StatefulRedisPubSubConnection<String, byte[]>> nodesOf(
             StatefulRedisPubSubConnection<String, byte[]> opened, Set<String> primaries) {
         return opened instanceof StatefulRedisClusterPubSubConnection<String, byte[]> cluster
-                ? Flux.fromIterable(primaries).flatMap(id -> Mono.fromFuture(
-                                () -> cluster.getConnectionAsync(id).copy())
-                        .subscribeOn(Schedulers.boundedElastic()))
+                ? Flux.fromIterable(primaries)
+                        .flatMap(id -> Mono.fromFuture(
+                                        () -> cluster.getConnectionAsync(id).copy())
+                                .subscribeOn(Schedulers.boundedElastic()))
                 : Flux.just(opened);
     }
 

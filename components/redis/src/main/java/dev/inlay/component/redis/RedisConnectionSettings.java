@@ -40,6 +40,9 @@ public record RedisConnectionSettings(
         }
     }
 
+    /** A primary and its replicas, in any order. */
+    public record MasterReplica(List<RedisAddress> addresses) implements Topology {}
+
     /** A Redis Cluster. These nodes know all others. */
     public record Cluster(List<RedisAddress> addresses) implements Topology {}
 
@@ -59,6 +62,12 @@ public record RedisConnectionSettings(
      * @param password null for no password
      */
     public record Login(@Nullable String username, @Nullable String password) {
+
+        /** The empty value of a placeholder is no credential. */
+        public Login {
+            username = username == null || username.isEmpty() ? null : username;
+            password = password == null || password.isEmpty() ? null : password;
+        }
 
         /** No credentials. */
         public static final Login NONE = new Login(null, null);

@@ -101,8 +101,9 @@ final class SentinelWatch {
         RedisURI uri = sentinels.get(index);
         return using(
                         () -> client.connectSentinelAsync(StringCodec.UTF8, uri),
-                        queries ->
-                                using(() -> client.connectPubSubAsync(StringCodec.UTF8, uri), events -> triggers(events)
+                        queries -> using(
+                                () -> client.connectPubSubAsync(StringCodec.UTF8, uri),
+                                events -> triggers(events)
                                         .concatMap(trigger -> query(queries.async(), events), 0)
                                         .doOnNext(view -> update(index, view))
                                         .then()))
@@ -110,8 +111,8 @@ final class SentinelWatch {
                 .retryWhen(Retry.fixedDelay(Long.MAX_VALUE, INTERVAL).scheduler(time.scheduler()));
     }
 
-    private static <C extends StatefulConnection<String, String>> Mono<Void> using(
-            Supplier<CompletionStage<C>> connect, Function<C, Mono<Void>> use) {
+    static <C extends StatefulConnection<String, String>, T> Mono<T> using(
+            Supplier<CompletionStage<C>> connect, Function<C, Mono<T>> use) {
         // Lettuce loads classes and takes locks when it opens and closes a connection.
         return Mono.usingWhen(
                 Mono.<C>create(sink -> connect.get().whenComplete((connection, error) -> {

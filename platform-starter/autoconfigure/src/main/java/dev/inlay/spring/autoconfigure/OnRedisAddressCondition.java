@@ -15,14 +15,15 @@ import org.springframework.core.type.AnnotatedTypeMetadata;
 final class OnRedisAddressCondition extends SpringBootCondition {
 
     private static final List<String> ADDRESS_PROPERTIES =
-            List.of("host", "port", "url", "sentinel.master", "cluster.nodes");
+            List.of("host", "port", "url", "sentinel.master", "cluster.nodes", "masterreplica.nodes");
 
     static boolean hasAddress(Environment environment) {
         Binder binder = Binder.get(environment);
-        return ADDRESS_PROPERTIES.stream().anyMatch(property -> binder.bind(
-                        RedisConnectionProperties.PREFIX + "." + property, Bindable.listOf(String.class))
-                .map(values -> !values.isEmpty())
-                .orElse(false));
+        return ADDRESS_PROPERTIES.stream()
+                .anyMatch(property -> binder.bind(
+                                RedisConnectionProperties.PREFIX + "." + property, Bindable.listOf(String.class))
+                        .map(values -> !values.isEmpty())
+                        .orElse(false));
     }
 
     @Override

@@ -39,7 +39,8 @@ public record RedisConnectionProperties(
         @Nullable Duration connectTimeout,
         @DefaultValue Ssl ssl,
         @Nullable Sentinel sentinel,
-        @Nullable Cluster cluster) {
+        @Nullable Nodes cluster,
+        @Nullable Nodes masterreplica) {
 
     /** The prefix of the properties. */
     public static final String PREFIX = "spring.data.redis";
@@ -56,12 +57,23 @@ public record RedisConnectionProperties(
     }
 
     public record Sentinel(
-            String master,
-            List<String> nodes,
+            @DefaultValue("") String master,
+            @DefaultValue List<String> nodes,
             @Nullable String username,
             @Nullable String password) {}
 
-    public record Cluster(List<String> nodes) {}
+    public record Nodes(@DefaultValue List<String> nodes) {}
+
+    /** The empty value of a placeholder sets nothing. */
+    public RedisConnectionProperties {
+        url = StringUtils.hasText(url) ? url : null;
+        sentinel = sentinel == null
+                        || (sentinel.master().isEmpty() && sentinel.nodes().isEmpty())
+                ? null
+                : sentinel;
+        cluster = cluster == null || cluster.nodes().isEmpty() ? null : cluster;
+        masterreplica = masterreplica == null || masterreplica.nodes().isEmpty() ? null : masterreplica;
+    }
 
     /** Reads the properties of an application. */
     public static RedisConnectionProperties of(Environment environment) {
@@ -75,8 +87,10 @@ public record RedisConnectionProperties(
      */
     public RedisConnectionSettings settings(@Nullable SslBundles bundles) {
         RedisURI uri = url == null ? null : RedisURI.create(url);
-        return RedisConnectionSettings.of(topology(uri))
-                .withDatabase(uri == null ? database : uri.getDatabase())
+        Topology topology = topology(uri);
+        int named = uri == null ? database : uri.getDatabase();
+        return RedisConnectionSettings.of(topology)
+                .withDatabase(topology instanceof RedisConnectionSettings.Cluster ? 0 : named)
                 .withLogin(url == null ? new Login(username, password) : login(url))
                 .withTls(RedisTls.of(tls(bundles)))
                 .withTiming(timing());
@@ -99,6 +113,9 @@ public record RedisConnectionProperties(
         }
         if (cluster != null) {
             return new RedisConnectionSettings.Cluster(addresses(cluster.nodes()));
+        }
+        if (masterreplica != null) {
+            return new RedisConnectionSettings.MasterReplica(addresses(masterreplica.nodes()));
         }
         return new Node(uri == null ? new RedisAddress(host, port) : new RedisAddress(uri.getHost(), uri.getPort()));
     }
@@ -126,6 +143,10 @@ public record RedisConnectionProperties(
         return nodes.stream()
                 .map(node -> {
                     int colon = node.lastIndexOf(':');
+                    if (colon < 0) {
+                        throw new IllegalArgumentException(
+                                PREFIX + " has the node '" + node + "' (expected: host:port)");
+                    }
                     return new RedisAddress(node.substring(0, colon), Integer.parseInt(node.substring(colon + 1)));
                 })
                 .toList();

@@ -5,12 +5,14 @@ import dev.inlay.component.redis.RedisAddress;
 import dev.inlay.component.redis.RedisConnectionSettings;
 import dev.inlay.component.redis.RedisConnectionSettings.Cluster;
 import dev.inlay.component.redis.RedisConnectionSettings.Login;
+import dev.inlay.component.redis.RedisConnectionSettings.MasterReplica;
 import dev.inlay.component.redis.RedisConnectionSettings.Node;
 import dev.inlay.component.redis.RedisConnectionSettings.Sentinel;
 import dev.inlay.spring.redis.OnConnectionDetailsCondition;
 import dev.inlay.spring.redis.RedisConnectionProperties;
 import dev.inlay.spring.redis.RedisTls;
 import io.lettuce.core.resource.ClientResources;
+import java.lang.reflect.Method;
 import java.util.List;
 import java.util.Objects;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
@@ -22,6 +24,7 @@ import org.springframework.boot.data.redis.autoconfigure.DataRedisConnectionDeta
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Conditional;
 import org.springframework.core.env.Environment;
+import org.springframework.util.ReflectionUtils;
 
 /**
  * {@link AutoConfiguration Auto-configuration} that uses the Redis of a {@link DataRedisConnectionDetails} bean, such as those
@@ -58,11 +61,25 @@ public class InlayRedisConnectionDetailsAutoConfiguration {
             return RedisConnectionSettings.of(new Cluster(addresses(cluster.getNodes())))
                     .withTls(RedisTls.of(details.getSslBundle()));
         }
+        DataRedisConnectionDetails.MasterReplica replicated = details.getMasterReplica();
+        if (replicated != null) {
+            return RedisConnectionSettings.of(new MasterReplica(addresses(replicated.getNodes())))
+                    .withDatabase(databaseOf(replicated))
+                    .withTls(RedisTls.of(details.getSslBundle()));
+        }
         DataRedisConnectionDetails.Standalone standalone =
                 Objects.requireNonNull(details.getStandalone(), "the DataRedisConnectionDetails contain no address");
         return RedisConnectionSettings.of(new Node(new RedisAddress(standalone.getHost(), standalone.getPort())))
                 .withDatabase(standalone.getDatabase())
                 .withTls(RedisTls.of(details.getSslBundle()));
+    }
+
+    /** Spring Boot 4.0.0 lacks the method, and uses the database 0. */
+    private static int databaseOf(DataRedisConnectionDetails.MasterReplica details) {
+        Method getter = ReflectionUtils.findMethod(DataRedisConnectionDetails.MasterReplica.class, "getDatabase");
+        return getter != null && ReflectionUtils.invokeMethod(getter, details) instanceof Integer database
+                ? database
+                : 0;
     }
 
     private static List<RedisAddress> addresses(List<DataRedisConnectionDetails.Node> nodes) {

@@ -31,7 +31,10 @@ record ApplicationRedis(
 
     /** The fields of the connection, and those of the component. */
     List<MetadataField> fields(MetadataField... own) {
-        return Stream.concat(RedisMetadata.fields(connection == null).stream(), Stream.of(own))
+        Stream<MetadataField> ofDefaults =
+                connection == null ? Stream.empty() : Stream.of(MetadataField.bool(DurabilityCheck.FIELD));
+        return Stream.of(RedisMetadata.fields(connection == null).stream(), Stream.of(own), ofDefaults)
+                .flatMap(fields -> fields)
                 .toList();
     }
 

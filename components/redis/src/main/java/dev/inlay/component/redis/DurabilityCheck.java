@@ -1,27 +1,102 @@
 package dev.inlay.component.redis;
 
+import dev.inlay.annotation.InternalApi;
 import dev.inlay.component.ComponentContext;
+import dev.inlay.error.ErrorCode;
+import dev.inlay.state.StateStoreUnavailableException;
+import dev.inlay.time.TimeSource;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Function;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import reactor.core.publisher.Mono;
 
-/** Warns of a server that is set up as a cache. It reads {@code INFO}, because managed services deny {@code CONFIG GET}. */
-final class DurabilityCheck {
+/**
+ * Notices a server that is set up as a cache. A component with {@link #FIELD} then refuses writes, and others log a warning. It reads {@code INFO},
+ * because managed services deny {@code CONFIG GET}, and finds nothing for a user without the permission. In a Redis Cluster, it asks one node.
+ * Thread-safe.
+ */
+@InternalApi
+public final class DurabilityCheck {
+
+    /** The metadata field of the components that the starter has chosen by itself. */
+    public static final String FIELD = "requireDurability";
+
+    public static final String CONSENT = "To use this Redis as it is, set inlay.cluster.store=redis.";
 
     private static final Logger LOG = LoggerFactory.getLogger(DurabilityCheck.class);
 
-    private DurabilityCheck() {}
+    private final ComponentContext context;
+    private final RedisConnectionSettings settings;
 
-    /** Logs nothing for a user without the permission. In a Redis Cluster, it asks one node. */
-    static Mono<Void> run(ComponentContext context, RedisConnection link) {
-        return ServerProfile.info(link, "default")
-                .flatMapIterable(DurabilityCheck::findings)
+    /** Null unless writes are refused. */
+    private volatile @Nullable RedisConnection refused;
+
+    DurabilityCheck(ComponentContext context, RedisConnectionSettings settings) {
+        this.context = context;
+        this.settings = settings;
+    }
+
+    /** Connects to a server, and says why a component with {@link #FIELD} would refuse writes; empty if it would not. */
+    public static Mono<String> refusalOf(RedisConnectionSettings settings, TimeSource time) {
+        return Mono.usingWhen(
+                RedisConnection.open(settings, null, time), link -> refusal(settings, link), RedisConnection::close);
+    }
+
+    private static Mono<String> refusal(RedisConnectionSettings settings, RedisConnection link) {
+        return findings(link)
+                .filter(found -> !found.isEmpty())
+                .map(found -> "Inlay stores nothing in the application's Redis at " + settings.address() + ", because "
+                        + String.join(", and ", found) + ".");
+    }
+
+    boolean isRequired() {
+        return context.metadata().flag(FIELD);
+    }
+
+    /** To be called when the component has connected. */
+    Mono<Void> run(RedisConnection link) {
+        if (isRequired()) {
+            return findings(link)
+                    .doOnNext(found -> refused = found.isEmpty() ? null : link)
+                    .then();
+        }
+        return findings(link)
+                .flatMapIterable(found -> found)
                 .doOnNext(finding -> LOG.warn("{}: {}", context.displayName(), finding))
                 .then();
+    }
+
+    /**
+     * Lets a write pass unless the server is refused. A refused server is asked again, so that its cure needs no restart.
+     *
+     * @param failure makes the component's exception of a text
+     */
+    <T> Mono<T> admit(Mono<T> write, Function<String, Throwable> failure) {
+        RedisConnection link = refused;
+        if (link == null) {
+            return write;
+        }
+        return refusal(settings, link)
+                .map(text -> text + " " + CONSENT)
+                .onErrorResume(error -> Mono.just("Redis at " + settings.address() + ": " + RedisFailures.cause(error)))
+                .flatMap(text -> Mono.error(failure.apply(text)))
+                .then(write.doFirst(() -> refused = null));
+    }
+
+    /** As {@link #admit}, for a state store or a lock store. */
+    <T> Mono<T> admit(ErrorCode code, Mono<T> write) {
+        return refused == null
+                ? write
+                : admit(write, text -> StateStoreUnavailableException.withoutEffect(code, text, null));
+    }
+
+    private static Mono<List<String>> findings(RedisConnection link) {
+        return ServerProfile.info(link, "default").map(DurabilityCheck::findings);
     }
 
     static List<String> findings(String info) {

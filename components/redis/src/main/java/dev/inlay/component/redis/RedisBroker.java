@@ -2,6 +2,7 @@ package dev.inlay.component.redis;
 
 import dev.inlay.component.ComponentContext;
 import dev.inlay.internal.deadletter.DeadLetterMetadata;
+import dev.inlay.internal.failure.BrokerException;
 import dev.inlay.pubsub.BrokerMessage;
 import dev.inlay.pubsub.MessageBroker;
 import dev.inlay.pubsub.SubscribeRequest;
@@ -35,6 +36,7 @@ final class RedisBroker implements MessageBroker, BacklogSource {
     private final StreamSettings settings;
     private final @Nullable ClientResources shared;
     private final RedisFailures failures;
+    private final DurabilityCheck durability;
     private final MessageFormat format;
     private final StreamReaders readers;
 
@@ -59,6 +61,7 @@ final class RedisBroker implements MessageBroker, BacklogSource {
         this.settings = settings;
         this.shared = shared;
         this.failures = new RedisFailures(context.displayName(), connection);
+        this.durability = new DurabilityCheck(context, connection);
         this.format = new MessageFormat(context.json());
         this.readers = new StreamReaders(connection, context.time());
     }
@@ -67,7 +70,7 @@ final class RedisBroker implements MessageBroker, BacklogSource {
     public Mono<Void> init() {
         return RedisConnection.open(connection, shared, context.time())
                 .flatMap(opened -> opened.ping()
-                        .then(DurabilityCheck.run(context, opened))
+                        .then(durability.run(opened))
                         .onErrorResume(error -> opened.close().then(Mono.error(error)))
                         .thenReturn(opened))
                 .doOnNext(opened -> link = opened)
@@ -110,6 +113,11 @@ final class RedisBroker implements MessageBroker, BacklogSource {
 
     @Override
     public Mono<Void> publish(BrokerMessage message) {
+        // Retryable, so that a committed event waits in the outbox for the cure.
+        return durability.admit(append(message), text -> new BrokerException(text, null, true));
+    }
+
+    private Mono<Void> append(BrokerMessage message) {
         return Mono.defer(() -> {
                     RedisConnection opened = link();
                     Object[] fields = format.write(message);

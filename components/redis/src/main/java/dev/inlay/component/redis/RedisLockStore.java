@@ -1,6 +1,7 @@
 package dev.inlay.component.redis;
 
 import dev.inlay.component.ComponentContext;
+import dev.inlay.error.CommonError;
 import dev.inlay.lock.LockStore;
 import dev.inlay.lock.UnlockStatus;
 import io.lettuce.core.output.IntegerOutput;
@@ -23,16 +24,21 @@ final class RedisLockStore implements LockStore {
 
     private final ComponentContext context;
     private final ComponentLink link;
+    private final DurabilityCheck durability;
 
     RedisLockStore(ComponentContext context, ApplicationRedis application) {
         this.context = context;
         this.link = new ComponentLink(context, application);
+        this.durability = new DurabilityCheck(context, link.settings());
     }
 
     @Override
     public Mono<Void> init() {
-        return link.open(() -> LuaScript.LOCK, opened -> ServerProfile.countReplicas(opened)
-                .doOnNext(this::warnOfReplicas));
+        return link.open(
+                () -> LuaScript.LOCK,
+                opened -> ServerProfile.countReplicas(opened)
+                        .doOnNext(this::warnOfReplicas)
+                        .then(durability.isRequired() ? durability.run(opened) : Mono.empty()));
     }
 
     private void warnOfReplicas(int replicas) {
@@ -49,7 +55,9 @@ final class RedisLockStore implements LockStore {
         String tokenKey = link.settings().topology() instanceof RedisConnectionSettings.Cluster
                 ? TOKEN_KEY + SlotKeys.tag(PlannedTransaction.slotOf(key))
                 : TOKEN_KEY;
-        return run(LuaScript.LOCK, List.of(key, tokenKey), owner, expiry).filter(token -> token > 0);
+        return durability
+                .admit(CommonError.INTERNAL, run(LuaScript.LOCK, List.of(key, tokenKey), owner, expiry))
+                .filter(token -> token > 0);
     }
 
     @Override

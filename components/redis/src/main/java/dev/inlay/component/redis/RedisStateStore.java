@@ -79,6 +79,7 @@ final class RedisStateStore implements StateStore, IndexedStore, ScannedStore, E
     private final @Nullable ClientResources shared;
     private final @Nullable Long defaultTtl;
     private final RedisFailures failures;
+    private final DurabilityCheck durability;
 
     private volatile @Nullable Opened opened;
 
@@ -92,6 +93,7 @@ final class RedisStateStore implements StateStore, IndexedStore, ScannedStore, E
         this.shared = shared;
         this.defaultTtl = context.metadata().number("ttlInSeconds");
         this.failures = new RedisFailures(context.displayName(), settings);
+        this.durability = new DurabilityCheck(context, settings);
     }
 
     /**
@@ -113,7 +115,7 @@ final class RedisStateStore implements StateStore, IndexedStore, ScannedStore, E
                 .subscribeOn(Schedulers.boundedElastic())
                 .then(RedisConnection.open(settings, shared, context.time()))
                 .flatMap(link -> link.ping()
-                        .then(DurabilityCheck.run(context, link))
+                        .then(durability.run(link))
                         .then(ServerProfile.read(link))
                         .map(server -> new Opened(server, link, new StrongWrites(link, settings)))
                         .onErrorResume(error -> link.close().then(Mono.error(error))))
@@ -212,9 +214,11 @@ final class RedisStateStore implements StateStore, IndexedStore, ScannedStore, E
      */
     private Mono<StoredValue> interpret(StoreGet request, RedisConnection link, Mono<List<byte[]>> fields) {
         return fields.mapNotNull(found -> toStoredValue(request.key(), found))
-                .onErrorResume(RedisStateStore::isOtherType, notHash -> link.send(() -> RedisConnection.command(
-                                CommandType.GET, new ByteArrayOutput<>(RedisConnection.CODEC), keyOf(request)))
-                        .map(bytes -> new StoredValue(StateValue.raw(bytes), null)))
+                .onErrorResume(
+                        RedisStateStore::isOtherType,
+                        notHash -> link.send(() -> RedisConnection.command(
+                                        CommandType.GET, new ByteArrayOutput<>(RedisConnection.CODEC), keyOf(request)))
+                                .map(bytes -> new StoredValue(StateValue.raw(bytes), null)))
                 .onErrorMap(error -> failures.of(StateError.GET, error));
     }
 
@@ -282,7 +286,7 @@ final class RedisStateStore implements StateStore, IndexedStore, ScannedStore, E
 
     @Override
     public Mono<Void> set(StoreSet request) {
-        return write(request, isStrong(request), StateError.SAVE);
+        return durability.admit(StateError.SAVE, write(request, isStrong(request), StateError.SAVE));
     }
 
     @Override
@@ -305,19 +309,25 @@ final class RedisStateStore implements StateStore, IndexedStore, ScannedStore, E
     public Mono<Void> transact(List<StoreOperation> operations, List<ExpectedValue> expected) {
         return operations.isEmpty() && expected.isEmpty()
                 ? Mono.empty()
-                : write(
-                        operations,
-                        expected,
-                        operations.stream().anyMatch(RedisStateStore::isStrong),
-                        StateError.TRANSACTION);
+                : durability.admit(
+                        StateError.TRANSACTION,
+                        write(
+                                operations,
+                                expected,
+                                operations.stream().anyMatch(RedisStateStore::isStrong),
+                                StateError.TRANSACTION));
     }
 
     @Override
     public Mono<Void> transactFenced(String fence, List<StoreOperation> operations, List<ExpectedValue> expected) {
         Opened open = opened;
-        if (open == null || !isCluster()) {
-            return transact(operations, expected);
-        }
+        return open == null || !isCluster()
+                ? transact(operations, expected)
+                : durability.admit(StateError.TRANSACTION, transactInJournal(open, fence, operations, expected));
+    }
+
+    private Mono<Void> transactInJournal(
+            Opened open, String fence, List<StoreOperation> operations, List<ExpectedValue> expected) {
         ErrorCode code = StateError.TRANSACTION;
         return Mono.defer(() -> new ClusterJournal(
                                 open.link(),
@@ -429,6 +439,10 @@ final class RedisStateStore implements StateStore, IndexedStore, ScannedStore, E
 
     @Override
     public Mono<Void> bulk(List<StoreOperation> operations) {
+        return Mono.defer(() -> durability.admit(StateError.SAVE, writeEach(operations)));
+    }
+
+    private Mono<Void> writeEach(List<StoreOperation> operations) {
         return Mono.defer(() -> {
             Opened open = opened;
             if (open == null) {
@@ -436,9 +450,14 @@ final class RedisStateStore implements StateStore, IndexedStore, ScannedStore, E
             }
             boolean strong = operations.stream().anyMatch(RedisStateStore::isStrong);
             Map<String, Throwable> failed = new ConcurrentHashMap<>();
-            return execute(open, operations, strong, StateError.SAVE, link -> Flux.fromIterable(pages(operations))
-                            .concatMap(page -> writePage(open, link, page, failed), 1)
-                            .then())
+            return execute(
+                            open,
+                            operations,
+                            strong,
+                            StateError.SAVE,
+                            link -> Flux.fromIterable(pages(operations))
+                                    .concatMap(page -> writePage(open, link, page, failed), 1)
+                                    .then())
                     .then(Mono.defer(
                             () -> failed.isEmpty() ? Mono.empty() : Mono.error(new BulkStateException(failed))));
         });

@@ -17,6 +17,7 @@ import dev.inlay.spring.InlayRuntimeCustomizer;
 import dev.inlay.spring.redis.RedisConnectionProperties;
 import io.lettuce.core.resource.ClientResources;
 import java.util.Map;
+import org.springframework.beans.factory.ListableBeanFactory;
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;
@@ -87,16 +88,24 @@ public class InlayRedisAutoConfiguration {
     }
 
     @Bean
+    RedisCacheCheck inlayRedisCacheCheck(StoreChoice choice, ListableBeanFactory beans) {
+        return new RedisCacheCheck(choice, beans);
+    }
+
+    @Bean
     @ConditionalOnMissingBean(name = "inlayRedisDefaultStore")
     InlayRuntimeCustomizer inlayRedisDefaultStore(
-            ObjectProvider<RedisConnectionSettings> connection, InlayProperties properties, StoreChoice choice) {
+            ObjectProvider<RedisConnectionSettings> connection,
+            InlayProperties properties,
+            StoreChoice choice,
+            RedisCacheCheck check) {
         // Optional, because the application did not configure a state store. The connection is retried until it
         // succeeds.
         ComponentManifest store = ComponentManifest.of(
                         properties.state().defaultStore(),
                         "state.redis",
                         "v1",
-                        properties.state().metadata(),
+                        check.addTo(properties.state().metadata()),
                         SOURCE)
                 .withIgnoreErrors(true);
         return asDefault(store, connection, choice);
@@ -105,9 +114,13 @@ public class InlayRedisAutoConfiguration {
     @Bean
     @ConditionalOnMissingBean(name = "inlayRedisDefaultLockStore")
     InlayRuntimeCustomizer inlayRedisDefaultLockStore(
-            ObjectProvider<RedisConnectionSettings> connection, StoreChoice choice) {
+            ObjectProvider<RedisConnectionSettings> connection, StoreChoice choice, RedisCacheCheck check) {
         ComponentManifest store = ComponentManifest.of(
-                        LockBlock.DEFAULT_STORE, "lock.redis", "v1", Map.of(LazyLockStore.FIELD, "true"), SOURCE)
+                        LockBlock.DEFAULT_STORE,
+                        "lock.redis",
+                        "v1",
+                        check.addTo(Map.of(LazyLockStore.FIELD, "true")),
+                        SOURCE)
                 .withIgnoreErrors(true);
         return asDefault(store, connection, choice);
     }
@@ -119,9 +132,10 @@ public class InlayRedisAutoConfiguration {
             ObjectProvider<RedisConnectionSettings> connection,
             InlayProperties properties,
             Environment environment,
-            StoreChoice choice) {
+            StoreChoice choice,
+            RedisCacheCheck check) {
         ComponentManifest broker = ComponentManifest.of(
-                        RuntimePropertiesMapper.DEFAULT_BROKER, "pubsub.redis", "v1", Map.of(), SOURCE)
+                        RuntimePropertiesMapper.DEFAULT_BROKER, "pubsub.redis", "v1", check.addTo(Map.of()), SOURCE)
                 .withIgnoreErrors(true);
         boolean isFileFirst = new RuntimePropertiesMapper(properties, environment, choice).isEmbeddedBrokerEnabled();
         return isFileFirst ? builder -> {} : asDefault(broker, connection, choice);

@@ -22,7 +22,7 @@ class DefaultBrokerTests {
 
     @Test
     void isRedisWhereApplicationsCannotShareAFile(@TempDir Path folder) throws Exception {
-        try (EmbeddedRedis redis = EmbeddedRedis.start()) {
+        try (EmbeddedRedis redis = EmbeddedRedis.start("dir " + folder, "appendonly yes")) {
             ApplicationContextRunner application = new ApplicationContextRunner()
                     .withConfiguration(
                             AutoConfigurations.of(InlayAutoConfiguration.class, InlayRedisAutoConfiguration.class))

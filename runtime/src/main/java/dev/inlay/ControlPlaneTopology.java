@@ -19,7 +19,8 @@ record ControlPlaneTopology(
     static Topology of(InlayRuntimes.Builder builder, ComponentRegistry registry, ServiceConnector connector) {
         Placement placement = Placements.create(
                 builder.placement, builder.options.app(), connector, builder.placementTimeout, builder.time);
-        JobScheduler scheduler = RuntimeScheduler.configured(builder, registry, connector);
+        JobScheduler scheduler =
+                RuntimeScheduler.configured(builder, registry, connector, RuntimeScheduler.lease(builder, registry));
         return new ControlPlaneTopology(
                 placement,
                 RuntimeScheduler.withTakeover(scheduler, builder, registry),

@@ -39,7 +39,7 @@ final class FormerMemberTopology implements Topology {
                 ClusterTopology.store(settings, registry),
                 builder.options.gracePeriod(),
                 builder.time);
-        this.alone = new StandaloneTopology(builder, registry, connector, nonMember.asSource());
+        this.alone = StandaloneTopology.of(builder, registry, connector, nonMember.asSource());
         this.placement = nonMember.placement(alone.placement());
         this.scheduler = nonMember.scheduler(alone.scheduler());
     }

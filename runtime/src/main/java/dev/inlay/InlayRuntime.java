@@ -133,8 +133,8 @@ public interface InlayRuntime {
     }
 
     /**
-     * Says that another instance of this application uses the same store for actors and jobs without a cluster or a control plane, with the
-     * cure; null if none does.
+     * Says that another instance of this application runs actors and jobs without a cluster or a control plane, with the cure; null if none
+     * is known to.
      */
     @InternalApi
     default @Nullable String secondInstanceWarning() {

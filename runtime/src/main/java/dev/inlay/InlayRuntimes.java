@@ -119,8 +119,8 @@ public final class InlayRuntimes {
         }
 
         /**
-         * Replaces the system's clock and scheduler, for a test. The runtime then does not look for {@linkplain
-         * InlayRuntime#secondInstanceWarning a second instance}, so that the test finds neither the timers nor the writes of that search.
+         * Replaces the system's clock and scheduler, for a test. The runtime then expects no second instance, and takes no lease for its
+         * jobs and actors, so that the test finds neither the timers nor the writes of that lease.
          */
         public Builder time(TimeSource source) {
             time = source;
@@ -311,7 +311,7 @@ public final class InlayRuntimes {
             return cluster != null && !leavesCluster && scheduler.mode() != ServiceAddresses.Mode.REMOTE;
         }
 
-        /** Does not look for {@linkplain InlayRuntime#secondInstanceWarning a second instance}, as in the tests of an application. */
+        /** Expects no second instance, and takes no lease for jobs and actors, as in the tests of an application. */
         @InternalApi
         public Builder withoutSecondInstanceProbe() {
             probesForSecondInstance = false;

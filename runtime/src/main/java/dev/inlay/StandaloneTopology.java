@@ -1,38 +1,43 @@
 package dev.inlay;
 
 import dev.inlay.cluster.internal.InstanceSigns;
+import dev.inlay.cluster.internal.LeasedPlacement;
 import dev.inlay.cluster.internal.SoleInstance;
 import dev.inlay.component.ComponentRegistry;
-import dev.inlay.job.internal.move.ApplicationScheduler;
 import dev.inlay.job.internal.move.FormerCluster;
 import dev.inlay.peer.PeerCredentials;
 import dev.inlay.peer.ServiceConnector;
 import dev.inlay.placement.LocalPlacement;
 import dev.inlay.placement.Placement;
 import dev.inlay.scheduler.JobScheduler;
-import dev.inlay.state.ActorStore;
+import dev.inlay.state.internal.StoreLease;
 import org.jspecify.annotations.Nullable;
 
-/** The only instance of its application. It hosts all actors, triggers all jobs, and warns if it finds a second instance. */
-record StandaloneTopology(Placement placement, JobScheduler scheduler, PeerCredentials credentials, SoleInstance sole)
-        implements Topology {
+/**
+ * An instance without a cluster. It hosts all actors and triggers all jobs while it has the lease of its store.
+ *
+ * @param sole null if no other instance is expected, as in a test
+ */
+record StandaloneTopology(
+        Placement placement,
+        JobScheduler scheduler,
+        PeerCredentials credentials,
+        @Nullable SoleInstance sole) implements Topology {
 
     /** @param former null unless the application leaves a cluster */
-    StandaloneTopology(
+    static StandaloneTopology of(
             InlayRuntimes.Builder builder,
             ComponentRegistry registry,
             ServiceConnector connector,
             @Nullable FormerCluster former) {
-        this(
-                new LocalPlacement(builder.options.app().appId()),
-                RuntimeScheduler.withTakeover(
-                        RuntimeScheduler.configured(builder, registry, connector), builder, registry, former),
+        StoreLease lease = RuntimeScheduler.lease(builder, registry);
+        JobScheduler scheduler = RuntimeScheduler.configured(builder, registry, connector, lease);
+        String appId = builder.options.app().appId();
+        return new StandaloneTopology(
+                lease == null ? new LocalPlacement(appId) : new LeasedPlacement(appId, lease),
+                RuntimeScheduler.withTakeover(scheduler, builder, registry, former),
                 builder.credentials,
-                new SoleInstance(
-                        builder.options.app(), new ActorStore(registry, builder.defaultActorStore), builder.time));
-        if (builder.probesForSecondInstance && scheduler instanceof ApplicationScheduler local) {
-            local.onUse(sole::inUse, sole);
-        }
+                lease == null ? null : new SoleInstance(builder.options.app(), lease, builder.time));
     }
 
     @Override
@@ -42,11 +47,13 @@ record StandaloneTopology(Placement placement, JobScheduler scheduler, PeerCrede
 
     @Override
     public @Nullable String secondInstanceWarning() {
-        return sole.secondInstanceWarning();
+        return sole == null ? null : sole.secondInstanceWarning();
     }
 
     @Override
     public InstanceSigns signs() {
-        return new InstanceSigns(true, sole::seenInOutbox);
+        return sole == null
+                ? new InstanceSigns(true, () -> {}, () -> false)
+                : new InstanceSigns(true, sole::seenInOutbox, sole::isWaiting);
     }
 }

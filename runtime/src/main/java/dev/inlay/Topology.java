@@ -46,7 +46,7 @@ sealed interface Topology permits StandaloneTopology, FormerMemberTopology, Clus
             return ControlPlaneTopology.of(builder, registry, connector);
         }
         return cluster == null
-                ? new StandaloneTopology(builder, registry, connector, null)
+                ? StandaloneTopology.of(builder, registry, connector, null)
                 : new FormerMemberTopology(builder, cluster, registry, trustDomain, connector);
     }
 
@@ -166,7 +166,7 @@ sealed interface Topology permits StandaloneTopology, FormerMemberTopology, Clus
     }
 
     default InstanceSigns signs() {
-        return new InstanceSigns(false, () -> {});
+        return new InstanceSigns(false, () -> {}, () -> false);
     }
 
     /** A client of the runtime that belongs to no building block. */

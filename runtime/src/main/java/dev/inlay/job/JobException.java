@@ -29,7 +29,7 @@ final class JobException extends InlayException {
             case INVALID -> new JobException(code, 400, GrpcStatus.INVALID_ARGUMENT, cause);
             case EXISTS -> new JobException(code, 409, GrpcStatus.ALREADY_EXISTS, cause);
             case UNAVAILABLE -> new JobException(code, 503, GrpcStatus.UNAVAILABLE, cause);
-            case DISABLED, FAILED -> new JobException(code, code.httpStatus(), code.grpcStatus(), cause);
+            case DISABLED, NO_STORE, FAILED -> new JobException(code, code.httpStatus(), code.grpcStatus(), cause);
         };
     }
 

@@ -45,6 +45,18 @@ public final class LocalPlacement implements Placement {
         });
     }
 
+    /** @param isLost whether another instance has taken the actors over; otherwise this one has */
+    public void ownerChanged(boolean isLost) {
+        synchronized (this) {
+            epoch++;
+        }
+        MoveListener moves = listener;
+        if (isLost && moves != null) {
+            moves.moved(hosted, false).subscribe();
+        }
+        nextChange.getAndSet(Sinks.empty()).tryEmitEmpty();
+    }
+
     /** Returns the types that are no longer hosted. */
     private synchronized Set<String> replace(Set<String> types) {
         Set<String> removed = new HashSet<>(hosted);

@@ -29,6 +29,13 @@ public interface JobScheduler {
      */
     Mono<Void> schedule(Job job, boolean overwrite);
 
+    /**
+     * For a job that is scheduled after a commit, when its caller cannot be told any more.
+     *
+     * @throws JobSchedulerException if there is no store for jobs
+     */
+    default void checkStore() {}
+
     /** The job with this key; empty if there is none. */
     Mono<Job> get(JobKey key);
 

@@ -17,6 +17,8 @@ public final class JobSchedulerException extends RuntimeException {
         UNAVAILABLE,
         /** There is no scheduler. */
         DISABLED,
+        /** This process keeps the jobs, and has no state store for them. */
+        NO_STORE,
         /** Any other failure of the scheduler. */
         FAILED
     }

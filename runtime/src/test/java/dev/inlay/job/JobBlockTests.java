@@ -15,6 +15,7 @@ import dev.inlay.component.LogLines;
 import dev.inlay.error.ErrorCode.GrpcStatus;
 import dev.inlay.error.InlayException;
 import dev.inlay.error.JobError;
+import dev.inlay.job.local.JobStores;
 import dev.inlay.message.InvokeRequest;
 import dev.inlay.message.InvokeResponse;
 import dev.inlay.message.MessageBody;
@@ -31,6 +32,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -55,11 +57,17 @@ class JobBlockTests implements AppChannel {
     private MessageHeaders responseHeaders = MessageHeaders.empty();
 
     private InlayRuntime runtime(ServiceAddresses scheduler) {
-        return InlayRuntimes.builder(RuntimeOptions.of("orders").withHostAddress("127.0.0.1"))
+        return JobStores.withStore(
+                        InlayRuntimes.builder(RuntimeOptions.of("orders").withHostAddress("127.0.0.1")))
                 .time(TimeSource.of(clock))
                 .scheduler(scheduler)
                 .meters(meters)
                 .build();
+    }
+
+    @BeforeEach
+    void start() {
+        runtime.start().block(LIMIT);
     }
 
     @AfterEach
@@ -190,10 +198,14 @@ class JobBlockTests implements AppChannel {
 
     @Test
     void aJobThatHasRunFor30SecondsIsLoggedOnce() {
-        jobs.<String>handle("hung", new TypeRef<>() {}, data -> Mono.delay(Duration.ofMinutes(5), clock)
-                .then());
-        jobs.<String>handle("slow", new TypeRef<>() {}, data -> Mono.delay(Duration.ofSeconds(29), clock)
-                .then());
+        jobs.<String>handle(
+                "hung",
+                new TypeRef<>() {},
+                data -> Mono.delay(Duration.ofMinutes(5), clock).then());
+        jobs.<String>handle(
+                "slow",
+                new TypeRef<>() {},
+                data -> Mono.delay(Duration.ofSeconds(29), clock).then());
         startApplication();
         jobs.schedule("hung", JobOptions.after(Duration.ofSeconds(1))).block();
         jobs.schedule("slow", JobOptions.after(Duration.ofSeconds(1))).block();

@@ -4,7 +4,6 @@ import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.inlay.component.AppIdentity;
-import dev.inlay.component.ComponentLookup;
 import dev.inlay.internal.schedule.Outcome;
 import dev.inlay.internal.schedule.UndeliveredException;
 import dev.inlay.job.internal.DeclaredJobs;
@@ -14,6 +13,7 @@ import dev.inlay.job.internal.control.ControlCall;
 import dev.inlay.job.internal.control.JobControl;
 import dev.inlay.job.internal.run.JobRegistry;
 import dev.inlay.job.internal.trigger.TriggerAttempt;
+import dev.inlay.job.local.JobStores;
 import dev.inlay.job.local.LocalJobScheduler;
 import dev.inlay.scheduler.DueJob;
 import dev.inlay.scheduler.Job;
@@ -22,7 +22,6 @@ import dev.inlay.scheduler.JobKey;
 import dev.inlay.scheduler.JobScheduler;
 import dev.inlay.scheduler.JobSchedulerException;
 import dev.inlay.scheduler.JobTarget;
-import dev.inlay.state.ActorStore;
 import dev.inlay.time.TimeSource;
 import java.lang.reflect.Proxy;
 import java.time.Duration;
@@ -57,8 +56,7 @@ class ScheduleProgressTests {
 
     private final VirtualTimeScheduler clock = VirtualTimeScheduler.create();
     private final TimeSource time = TimeSource.of(clock);
-    private final JobScheduler engine =
-            LocalJobScheduler.of(new ActorStore(ComponentLookup.none(), null), new AppIdentity("shop", ""), time);
+    private final JobScheduler engine = LocalJobScheduler.of(JobStores.inMemory(), new AppIdentity("shop", ""), time);
     private final List<Instance> running = new ArrayList<>();
 
     /** The due times that have fired, as the time since midnight. */

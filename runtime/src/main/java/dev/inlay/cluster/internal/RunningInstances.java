@@ -6,6 +6,7 @@ import dev.inlay.state.StateStore;
 import dev.inlay.state.StateValue;
 import dev.inlay.state.StoreGet;
 import dev.inlay.state.StoreSet;
+import dev.inlay.state.internal.StoreLease;
 import dev.inlay.time.TimeSource;
 import java.time.Duration;
 import java.util.Arrays;
@@ -25,15 +26,16 @@ public record RunningInstances(AppIdentity app, Duration lease, TimeSource time)
 
     /** The key that {@link #answersProbe} writes. */
     public static String probeKey(AppIdentity app) {
-        return SecondInstanceProbe.key(app);
+        return StoreLease.key(app);
     }
 
     /** Whether a host or client is a member. Waits for one that was killed, which stays in the list until its lease has ended. */
     public Mono<Boolean> hasMembers(ClusterStore store) {
         AppIdentity own = new AppIdentity(app.appId(), app.namespaceOrDefault());
-        Mono<Boolean> isListed = Mono.defer(store::list).map(list -> list.rows().stream()
-                .anyMatch(
-                        row -> MemberDescription.parse(row.description()).app().equals(own)));
+        Mono<Boolean> isListed = Mono.defer(store::list)
+                .map(list -> list.rows().stream()
+                        .anyMatch(row ->
+                                MemberDescription.parse(row.description()).app().equals(own)));
         Mono<Boolean> stays = polls(lease.plusSeconds(1))
                 .concatMap(poll -> store.evictExpired().then(isListed), 0)
                 .all(Boolean::booleanValue);
@@ -41,13 +43,13 @@ public record RunningInstances(AppIdentity app, Duration lease, TimeSource time)
     }
 
     /**
-     * Whether an instance without a cluster keeps actors or jobs in this store: its {@link SecondInstanceProbe} overwrites the token of
+     * Whether an instance without a cluster keeps actors or jobs in this store: its {@link StoreLease} overwrites the token of
      * another. Otherwise the key gets its value back.
      */
     public Mono<Boolean> answersProbe(StateStore store) {
         String key = probeKey(app);
         byte[] token = JsonCodec.standard().encode(Map.of("token", UUID.randomUUID() + "/0"));
-        Mono<Boolean> isOverwritten = polls(SecondInstanceProbe.INTERVAL.multipliedBy(3))
+        Mono<Boolean> isOverwritten = polls(StoreLease.ANSWER_TIME)
                 .concatMap(poll -> store.get(new StoreGet(key)), 0)
                 .any(found -> !Arrays.equals(found.value().bytes(), token));
         return Mono.defer(() -> store.get(new StoreGet(key)))

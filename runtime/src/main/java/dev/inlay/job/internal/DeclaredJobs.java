@@ -17,6 +17,7 @@ import dev.inlay.scheduler.JobSchedulerException;
 import dev.inlay.scheduler.JobSchedulerException.Reason;
 import dev.inlay.scheduler.JobTarget;
 import dev.inlay.scheduler.internal.ScheduleSyntax;
+import dev.inlay.state.internal.StoreLease;
 import dev.inlay.time.TimeSource;
 import java.time.Duration;
 import java.time.Instant;
@@ -91,7 +92,7 @@ public final class DeclaredJobs {
      * Creates, replaces and deletes jobs, and goes on with that until {@link #stop}.
      *
      * @param schedules those of this instance, by the names of their jobs
-     * @return completes after the first round, also if that will be retried; fails if there are schedules, but no scheduler
+     * @return completes after the first round, also if that will be retried; fails if there are schedules, but no scheduler or no store
      */
     public Mono<Void> start(Map<String, String> schedules) {
         Map<String, JobOptions> jobs = new HashMap<>();
@@ -124,7 +125,9 @@ public final class DeclaredJobs {
     private Mono<Void> startRounds() {
         Sinks.Empty<Void> first = Sinks.empty();
         Mono<Boolean> round = Mono.defer(this::reconcile)
-                .onErrorResume(error -> !hasReason(error, Reason.DISABLED), this::failed)
+                .contextWrite(StoreLease::withoutTimeLimit)
+                .onErrorResume(
+                        error -> !hasReason(error, Reason.DISABLED) && !hasReason(error, Reason.NO_STORE), this::failed)
                 .doOnNext(again -> first.tryEmitEmpty());
         rounds.update(round.flatMap(
                         again -> again ? Mono.delay(INTERVAL, time.scheduler()).thenReturn(true) : Mono.just(false))

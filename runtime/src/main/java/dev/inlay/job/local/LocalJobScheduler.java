@@ -41,33 +41,80 @@ public final class LocalJobScheduler extends StoreJobScheduler {
     /** Repeated by the next caller if it fails. */
     private final Mono<JobStore> opened;
 
-    /**
-     * Creates a scheduler without reading its jobs.
-     *
-     * @param store keeps the jobs; without a store, they end with the process
-     */
+    /** Creates a scheduler without reading its jobs. */
     public static LocalJobScheduler of(ActorStore store, AppIdentity app, TimeSource time) {
-        LocalLimits limits = LocalLimits.ofHeap(Runtime.getRuntime().maxMemory());
-        return of(store, app, time, ZoneId.systemDefault(), limits);
+        return of(store, Mono.empty(), app, time);
+    }
+
+    /** @param beforeWrite fails if this instance must not change the store */
+    static LocalJobScheduler of(ActorStore store, Mono<Void> beforeWrite, AppIdentity app, TimeSource time) {
+        return of(store, beforeWrite, app, time, ZoneId.systemDefault(), heapLimits());
     }
 
     /** @param zone the time zone of cron expressions that do not name one */
     static LocalJobScheduler of(ActorStore store, AppIdentity app, TimeSource time, ZoneId zone, LocalLimits limits) {
-        StateDocuments failed = new StateDocuments(store, app.appId() + "||dapr.internal.jobs-failed");
-        StateDocuments documents = new StateDocuments(store, app.appId() + "||dapr.internal.jobs-documents");
-        return new LocalJobScheduler(new StateJobStorage(store, app), failed, documents, app, time, zone, limits);
+        return of(store, Mono.empty(), app, time, zone, limits);
+    }
+
+    private static LocalJobScheduler of(
+            ActorStore store,
+            Mono<Void> beforeWrite,
+            AppIdentity app,
+            TimeSource time,
+            ZoneId zone,
+            LocalLimits limits) {
+        return new LocalJobScheduler(
+                new StateJobStorage(store, app, beforeWrite),
+                failed(store, app, beforeWrite),
+                documents(store, app, beforeWrite),
+                app,
+                time,
+                zone,
+                limits);
+    }
+
+    /** A scheduler that has the documents of a store, and neither reads nor changes its jobs and failed triggers. */
+    static LocalJobScheduler withoutJobs(ActorStore store, AppIdentity app, TimeSource time) {
+        return new LocalJobScheduler(
+                new StateJobStorage(new ActorStore(ComponentLookup.none(), null), app),
+                StateDocuments.none(),
+                documents(store, app, Mono.empty()),
+                app,
+                time,
+                ZoneId.systemDefault(),
+                heapLimits());
+    }
+
+    /** Whether a store has a job or a failed trigger. */
+    static Mono<Boolean> hasJobs(ActorStore store, AppIdentity app) {
+        return new LocalJobExport(
+                        new StateJobStorage(store, app), failed(store, app, Mono.empty()), StateDocuments.none())
+                .jobs()
+                .hasElements();
+    }
+
+    private static StateDocuments failed(ActorStore store, AppIdentity app, Mono<Void> beforeWrite) {
+        return new StateDocuments(store, app.appId() + "||dapr.internal.jobs-failed", beforeWrite);
+    }
+
+    private static StateDocuments documents(ActorStore store, AppIdentity app, Mono<Void> beforeWrite) {
+        return new StateDocuments(store, app.appId() + "||dapr.internal.jobs-documents", beforeWrite);
+    }
+
+    private static LocalLimits heapLimits() {
+        return LocalLimits.ofHeap(Runtime.getRuntime().maxMemory());
     }
 
     /** A scheduler that keeps its failed triggers and documents in memory only. */
     LocalJobScheduler(JobStorage storage, TimeSource time, ZoneId zone) {
         this(
                 storage,
-                new StateDocuments(new ActorStore(ComponentLookup.none(), null), ""),
-                new StateDocuments(new ActorStore(ComponentLookup.none(), null), ""),
+                StateDocuments.none(),
+                StateDocuments.none(),
                 new AppIdentity("local", ""),
                 time,
                 zone,
-                LocalLimits.ofHeap(Runtime.getRuntime().maxMemory()));
+                heapLimits());
     }
 
     private LocalJobScheduler(
@@ -111,11 +158,15 @@ public final class LocalJobScheduler extends StoreJobScheduler {
 
     @Override
     protected Mono<JobStore> awaitJobs() {
-        return opened.retryWhen(Retry.backoff(Long.MAX_VALUE, Duration.ofSeconds(1))
-                        .maxBackoff(Duration.ofMinutes(1))
-                        .scheduler(time.scheduler())
-                        .doBeforeRetry(retry -> loadingFailed(retry.totalRetries(), retry.failure())))
+        return opened.retryWhen(untilLoaded(time))
                 .filterWhen(jobs -> jobs.scan("", 1).map(found -> !found.isEmpty()));
+    }
+
+    static Retry untilLoaded(TimeSource time) {
+        return Retry.backoff(Long.MAX_VALUE, Duration.ofSeconds(1))
+                .maxBackoff(Duration.ofMinutes(1))
+                .scheduler(time.scheduler())
+                .doBeforeRetry(retry -> loadingFailed(retry.totalRetries(), retry.failure()));
     }
 
     private static void loadingFailed(long retries, Throwable error) {
@@ -139,6 +190,16 @@ public final class LocalJobScheduler extends StoreJobScheduler {
     @Override
     protected String prefix(JobTarget target) {
         return LocalJobKeys.prefix(target);
+    }
+
+    @Override
+    public void checkStore() {
+        storage.check();
+    }
+
+    @Override
+    public Mono<Void> schedule(Job job, boolean overwrite) {
+        return Mono.fromRunnable(this::checkStore).then(super.schedule(job, overwrite));
     }
 
     @Override

@@ -1,6 +1,7 @@
 package dev.inlay.job.local;
 
 import dev.inlay.component.ComponentHandle;
+import dev.inlay.component.ComponentLookup;
 import dev.inlay.error.ErrorMessages;
 import dev.inlay.internal.format.NewerFormatException;
 import dev.inlay.scheduler.JobSchedulerException;
@@ -30,12 +31,24 @@ final class StateDocuments {
     private final ActorStore store;
     private final String prefix;
     private final JobIndex index;
+    private final Mono<Void> beforeWrite;
 
     /** @param kind what the keys start with. Applications cannot use those with {@code ||dapr.internal.} */
     StateDocuments(ActorStore store, String kind) {
+        this(store, kind, Mono.empty());
+    }
+
+    /** @param beforeWrite fails if this instance must not change the documents */
+    StateDocuments(ActorStore store, String kind, Mono<Void> beforeWrite) {
+        this.beforeWrite = beforeWrite;
         this.store = store;
         this.prefix = kind + "||";
         this.index = new JobIndex(kind + "-index||", this::ready);
+    }
+
+    /** Documents that are not stored. */
+    static StateDocuments none() {
+        return new StateDocuments(new ActorStore(ComponentLookup.none(), null), "");
     }
 
     /** @param action what has failed, as {@code stored} */
@@ -44,10 +57,6 @@ final class StateDocuments {
                 JobSchedulerException.Reason.FAILED,
                 "jobs cannot be " + action + " in the state store: " + ErrorMessages.of(error),
                 error);
-    }
-
-    boolean hasStore() {
-        return store.find() != null;
     }
 
     /** Empty if there is no store. */
@@ -93,12 +102,17 @@ final class StateDocuments {
 
     Mono<Void> save(String name, Supplier<byte[]> document) {
         String key = prefix + name;
-        return ready().flatMap(ready -> (listsKeys(ready) ? Mono.<Void>empty() : index.add(key))
-                .then(Mono.defer(() -> ready.set(new StoreSet(key, StateValue.json(document.get()))))));
+        return beforeWrite
+                .then(ready())
+                .flatMap(ready -> (listsKeys(ready) ? Mono.<Void>empty() : index.add(key))
+                        .then(Mono.defer(() -> ready.set(new StoreSet(key, StateValue.json(document.get()))))));
     }
 
     Mono<Void> delete(String name) {
         String key = prefix + name;
-        return ready().flatMap(ready -> ready.delete(new StoreDelete(key))).doOnSuccess(deleted -> index.remove(key));
+        return beforeWrite
+                .then(ready())
+                .flatMap(ready -> ready.delete(new StoreDelete(key)))
+                .doOnSuccess(deleted -> index.remove(key));
     }
 }

@@ -2,27 +2,38 @@ package dev.inlay.job.local;
 
 import dev.inlay.component.AppIdentity;
 import dev.inlay.scheduler.JobKey;
+import dev.inlay.scheduler.JobSchedulerException;
 import dev.inlay.scheduler.JobTarget;
 import dev.inlay.state.ActorStore;
-import java.util.concurrent.atomic.AtomicBoolean;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 import reactor.core.publisher.Flux;
 import reactor.core.publisher.Mono;
 
-/**
- * Keeps each job under a key of its own in the state store for actors. Without such a store, jobs are only in memory.
- * Thread-safe.
- */
+/** Keeps each job under a key of its own in the state store for actors. Thread-safe. */
 final class StateJobStorage implements JobStorage {
 
-    private static final Logger LOG = LoggerFactory.getLogger(StateJobStorage.class);
-
+    private final ActorStore store;
     private final StateDocuments documents;
-    private final AtomicBoolean isWarned = new AtomicBoolean();
 
     StateJobStorage(ActorStore store, AppIdentity app) {
-        this.documents = new StateDocuments(store, app.appId() + "||dapr.internal.jobs");
+        this(store, app, Mono.empty());
+    }
+
+    /** @param beforeWrite fails if this instance must not change the jobs */
+    StateJobStorage(ActorStore store, AppIdentity app, Mono<Void> beforeWrite) {
+        this.store = store;
+        this.documents = new StateDocuments(store, app.appId() + "||dapr.internal.jobs", beforeWrite);
+    }
+
+    /** As {@link dev.inlay.scheduler.JobScheduler#checkStore}. */
+    static void check(ActorStore store) {
+        if (store.find() == null) {
+            throw new JobSchedulerException(
+                    JobSchedulerException.Reason.NO_STORE,
+                    "there is no state store for jobs and reminders (cure: set inlay.cluster.store, or add a state store"
+                            + " with the metadata actorStateStore: \"true\"; if they may end with the process, its type can"
+                            + " be state.in-memory)",
+                    null);
+        }
     }
 
     static String name(JobKey job) {
@@ -38,17 +49,13 @@ final class StateJobStorage implements JobStorage {
 
     @Override
     public Mono<Void> save(StoredJob stored) {
-        return documents
-                .save(name(stored.job().key()), () -> JobDocument.encode(stored))
-                .doFirst(this::warnWithoutStore);
+        return Mono.fromRunnable(this::check)
+                .then(documents.save(name(stored.job().key()), () -> JobDocument.encode(stored)));
     }
 
-    private void warnWithoutStore() {
-        if (!documents.hasStore() && !isWarned.getAndSet(true)) {
-            LOG.warn(
-                    "Jobs and reminders are kept in memory only, and are lost when this process ends (cure: a state store"
-                            + " with the metadata actorStateStore: \"true\", or a scheduler)");
-        }
+    @Override
+    public void check() {
+        check(store);
     }
 
     @Override

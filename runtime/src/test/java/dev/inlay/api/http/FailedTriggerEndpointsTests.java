@@ -11,6 +11,7 @@ import dev.inlay.app.AppHealth;
 import dev.inlay.job.BlockingJobClient;
 import dev.inlay.job.JobClient;
 import dev.inlay.job.JobOptions;
+import dev.inlay.job.local.JobStores;
 import dev.inlay.message.InvokeResponse;
 import dev.inlay.message.MessageBody;
 import dev.inlay.message.MessageHeaders;
@@ -37,8 +38,8 @@ import reactor.test.scheduler.VirtualTimeScheduler;
 class FailedTriggerEndpointsTests {
 
     private final VirtualTimeScheduler clock = VirtualTimeScheduler.create();
-    private final InlayRuntime runtime = InlayRuntimes.builder(
-                    RuntimeOptions.of("shop").withHostAddress("127.0.0.1"))
+    private final InlayRuntime runtime = JobStores.withStore(
+                    InlayRuntimes.builder(RuntimeOptions.of("shop").withHostAddress("127.0.0.1")))
             .time(TimeSource.of(clock))
             .build();
     private final LoopResources loops = LoopResources.create("api", 1, true);

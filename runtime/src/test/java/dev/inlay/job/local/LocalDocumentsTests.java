@@ -3,7 +3,6 @@ package dev.inlay.job.local;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.inlay.component.AppIdentity;
-import dev.inlay.component.ComponentLookup;
 import dev.inlay.job.internal.control.ControlCall;
 import dev.inlay.job.internal.control.JobControl;
 import dev.inlay.job.internal.control.LabelIndex;
@@ -16,7 +15,6 @@ import dev.inlay.scheduler.Job;
 import dev.inlay.scheduler.JobData;
 import dev.inlay.scheduler.JobKey;
 import dev.inlay.scheduler.JobTarget;
-import dev.inlay.state.ActorStore;
 import dev.inlay.time.TimeSource;
 import java.time.Duration;
 import java.time.Instant;
@@ -37,7 +35,7 @@ class LocalDocumentsTests {
 
     /** Its history has 10,000 characters. */
     private final LocalJobScheduler scheduler = LocalJobScheduler.of(
-            new ActorStore(ComponentLookup.none(), null),
+            JobStores.inMemory(),
             new AppIdentity("shop", ""),
             TimeSource.of(clock),
             ZoneOffset.UTC,

@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
 import dev.inlay.component.AppIdentity;
-import dev.inlay.component.ComponentLookup;
 import dev.inlay.internal.schedule.Throttle;
 import dev.inlay.internal.schedule.UndeliveredException;
 import dev.inlay.scheduler.Job;
@@ -12,7 +11,6 @@ import dev.inlay.scheduler.JobData;
 import dev.inlay.scheduler.JobKey;
 import dev.inlay.scheduler.JobSchedulerException;
 import dev.inlay.scheduler.JobTarget;
-import dev.inlay.state.ActorStore;
 import dev.inlay.time.TimeSource;
 import java.net.ConnectException;
 import java.time.Duration;
@@ -34,11 +32,7 @@ class LocalLimitsTests {
 
     private final VirtualTimeScheduler clock = VirtualTimeScheduler.create();
     private final LocalJobScheduler scheduler = LocalJobScheduler.of(
-            new ActorStore(ComponentLookup.none(), null),
-            new AppIdentity("shop", ""),
-            TimeSource.of(clock),
-            ZoneOffset.UTC,
-            LIMITS);
+            JobStores.inMemory(), new AppIdentity("shop", ""), TimeSource.of(clock), ZoneOffset.UTC, LIMITS);
     private final List<String> triggers = new ArrayList<>();
 
     private void respond(Mono<Void> response) {

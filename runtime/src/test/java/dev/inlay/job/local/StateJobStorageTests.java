@@ -1,20 +1,16 @@
 package dev.inlay.job.local;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.inlay.component.AppIdentity;
-import dev.inlay.component.Component;
-import dev.inlay.component.ComponentContext;
-import dev.inlay.component.ComponentHandle;
 import dev.inlay.component.ComponentLookup;
-import dev.inlay.component.ComponentStatus;
 import dev.inlay.scheduler.FailurePolicy;
 import dev.inlay.scheduler.Job;
 import dev.inlay.scheduler.JobData;
 import dev.inlay.scheduler.JobKey;
 import dev.inlay.scheduler.JobTarget;
 import dev.inlay.state.ActorStore;
-import dev.inlay.state.StateStore;
 import dev.inlay.state.StoredValue;
 import java.time.Duration;
 import java.time.Instant;
@@ -25,7 +21,6 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import reactor.core.publisher.Flux;
-import reactor.core.publisher.Mono;
 import reactor.core.scheduler.Schedulers;
 
 class StateJobStorageTests {
@@ -131,50 +126,13 @@ class StateJobStorageTests {
     }
 
     @Test
-    void withoutAStoreNothingIsKept() {
+    void withoutAStoreAJobIsRefused() {
         JobStorage storage =
                 new StateJobStorage(new ActorStore(ComponentLookup.none(), null), new AppIdentity("orders", ""));
 
-        storage.save(stored(JobTarget.APPLICATION, "job")).block();
+        assertThatThrownBy(storage.save(stored(JobTarget.APPLICATION, "job"))::block)
+                .hasMessageContainingAll("no state store", "actorStateStore");
         storage.delete(new JobKey(JobTarget.APPLICATION, "job")).block();
         assertThat(load(storage)).isEmpty();
-    }
-
-    /** Finds one store under any name. */
-    private record OneStore(StateStore store) implements ComponentLookup {
-
-        @Override
-        @SuppressWarnings("unchecked")
-        public <C extends Component> ComponentHandle<C> find(Class<C> kind, String name) {
-            return (ComponentHandle<C>) new Handle(store);
-        }
-
-        @Override
-        public <C extends Component> List<ComponentHandle<C>> all(Class<C> kind) {
-            return List.of();
-        }
-    }
-
-    private record Handle(StateStore store) implements ComponentHandle<StateStore> {
-
-        @Override
-        public ComponentContext context() {
-            throw new UnsupportedOperationException();
-        }
-
-        @Override
-        public StateStore ifReady() {
-            return store;
-        }
-
-        @Override
-        public Mono<StateStore> whenReady() {
-            return Mono.just(store);
-        }
-
-        @Override
-        public ComponentStatus status() {
-            throw new UnsupportedOperationException();
-        }
     }
 }

@@ -9,13 +9,17 @@ import static org.awaitility.Awaitility.await;
 
 import dev.inlay.InlayRuntime;
 import dev.inlay.InlayRuntimes;
+import dev.inlay.actor.ActorClient;
+import dev.inlay.actor.ActorKey;
 import dev.inlay.job.JobClient;
 import dev.inlay.job.JobOptions;
+import dev.inlay.job.ScheduledJob;
 import dev.inlay.testkit.redis.EmbeddedRedis;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import reactor.core.publisher.Mono;
@@ -35,7 +39,7 @@ class SecondInstanceTests {
 
     /** One test, because each case takes seconds. */
     @Test
-    void instancesWithActorsOrJobsNoticeEachOtherAndOthersWriteNothing() throws IOException {
+    void aSecondInstanceWithActorsOrJobsWaitsForTheFirstAndOthersWriteNothing() throws IOException {
         try (EmbeddedRedis redis = EmbeddedRedis.start();
                 TestRuntimes runtimes = new TestRuntimes()) {
             List<InlayRuntime> unconcerned = List.of(
@@ -47,16 +51,31 @@ class SecondInstanceTests {
                     .client(JobClient.class)
                     .schedule("report", JobOptions.after(Duration.ofDays(1)))
                     .block(LIMIT);
-            List<InlayRuntime> concerned = List.of(
-                    scheduling,
-                    start(runtimes, builder(redis, "jobs"), ""),
-                    start(runtimes, builder(redis, "actors"), "Cart"),
-                    start(runtimes, builder(redis, "actors"), "Cart"));
+            InlayRuntime hosting = start(runtimes, builder(redis, "actors"), "Cart");
+            ActorKey cart = new ActorKey("Cart", "1");
+            hosting.client(ActorClient.class)
+                    .invoke(cart, "add", null, Void.class)
+                    .block(LIMIT);
+            InlayRuntime nextScheduling = start(runtimes, builder(redis, "jobs"), "");
+            InlayRuntime nextHosting = start(runtimes, builder(redis, "actors"), "Cart");
+            CompletableFuture<ScheduledJob> read =
+                    nextScheduling.client(JobClient.class).get("report").toFuture();
+            CompletableFuture<Void> call = nextHosting
+                    .client(ActorClient.class)
+                    .invoke(cart, "add", null, Void.class)
+                    .toFuture();
 
-            await().atMost(LIMIT).untilAsserted(() -> assertThat(concerned)
-                    .allSatisfy(runtime -> assertThat(runtime.secondInstanceWarning())
-                            .contains("'" + runtime.app().appId() + "'", "'statestore'", "inlay.cluster.store")));
+            await().atMost(LIMIT)
+                    .untilAsserted(() -> assertThat(List.of(nextScheduling, nextHosting))
+                            .allSatisfy(runtime -> assertThat(runtime.secondInstanceWarning())
+                                    .contains(
+                                            "'" + runtime.app().appId() + "'", "'statestore'", "inlay.cluster.store")));
+            assertThat(List.of(read, call)).noneMatch(CompletableFuture::isDone);
 
+            runtimes.stop(scheduling);
+            runtimes.stop(hosting);
+            assertThat(read).succeedsWithin(LIMIT).isNotNull();
+            assertThat(call).succeedsWithin(LIMIT);
             assertThat(unconcerned).allMatch(runtime -> runtime.secondInstanceWarning() == null);
             assertThat(redis.commands().keys("*")).noneMatch(key -> key.contains("plain") || key.contains("isolated"));
         }

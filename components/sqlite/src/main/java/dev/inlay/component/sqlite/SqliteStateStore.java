@@ -15,8 +15,10 @@ import dev.inlay.state.StoreGetResult;
 import dev.inlay.state.StoreOperation;
 import dev.inlay.state.StoreSet;
 import dev.inlay.state.StoredValue;
+import dev.inlay.state.internal.FileStore;
 import dev.inlay.state.internal.IndexedStore;
 import dev.inlay.state.internal.WorkflowIndex;
+import java.nio.file.Path;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.time.Instant;
@@ -37,7 +39,7 @@ import reactor.core.publisher.Flux;
 import reactor.core.publisher.Mono;
 
 /** Stores state in a SQLite database, in the same tables as Dapr. */
-final class SqliteStateStore implements StateStore, IndexedStore {
+final class SqliteStateStore implements StateStore, IndexedStore, FileStore {
 
     /** Long results are read in pages, so that a subscriber can stop before they exhaust the heap. */
     private static final int PAGE_BYTES = 1 << 20;
@@ -118,6 +120,12 @@ final class SqliteStateStore implements StateStore, IndexedStore {
             StateDatabase database = opened.getAndSet(null);
             return database == null ? Mono.empty() : database.close();
         });
+    }
+
+    @Override
+    public @Nullable Path writableFile() {
+        SqliteAddress address = settings.database().address();
+        return address.readOnly() ? null : address.file();
     }
 
     @Override

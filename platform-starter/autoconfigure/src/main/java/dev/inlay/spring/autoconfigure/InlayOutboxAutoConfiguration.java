@@ -142,7 +142,7 @@ public class InlayOutboxAutoConfiguration {
                 database -> TableCreation.isAllowed(database, properties, beans),
                 properties.outbox().pollInterval(),
                 pubsub -> isInMemory(properties, pubsub),
-                () -> reachesWorkflows(runtime),
+                () -> !signs.isWaiting().getAsBoolean() && reachesWorkflows(runtime),
                 signs.isStandalone(),
                 signs.seenInOutbox());
         RawPublishClient broker = runtime.client(RawPublishClient.class);

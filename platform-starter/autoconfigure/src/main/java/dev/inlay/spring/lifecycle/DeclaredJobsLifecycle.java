@@ -67,7 +67,10 @@ public final class DeclaredJobsLifecycle implements RunningLifecycle, Applicatio
             throw new IllegalStateException(
                     "@Job or @Scheduled declares schedules for "
                             + methods.declared().keySet()
-                            + ", but there is no scheduler (cure: set inlay.actors.scheduler-address)",
+                            + ", but "
+                            + (e.reason() == JobSchedulerException.Reason.NO_STORE
+                                    ? e.getMessage()
+                                    : "there is no scheduler (cure: set inlay.actors.scheduler-address)"),
                     e);
         }
     }

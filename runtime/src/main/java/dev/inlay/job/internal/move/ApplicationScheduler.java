@@ -50,7 +50,6 @@ public final class ApplicationScheduler implements JobScheduler {
     private final Mono<Void> recorded = Mono.defer(this::recordUse).cache();
     private volatile boolean isAttempted;
     private volatile boolean isRecorded;
-    private volatile @Nullable Runnable useListener;
 
     public ApplicationScheduler(JobScheduler delegate, JobMover mover, TimeSource time) {
         this.delegate = delegate;
@@ -58,28 +57,9 @@ public final class ApplicationScheduler implements JobScheduler {
         this.time = time;
     }
 
-    /**
-     * To be called before {@link #start}.
-     *
-     * @param used is called whenever the application is seen to have jobs or to host actors
-     * @param closed is disposed of with this scheduler
-     */
-    public void onUse(Runnable used, Disposable closed) {
-        useListener = used;
-        background.add(closed);
-    }
-
     /** For jobs that were stored without {@link #schedule}. A later scheduler takes them over only if their use is recorded. */
     public void noteUse() {
-        used();
         afterMove().then(afterRecord()).subscribe();
-    }
-
-    private void used() {
-        Runnable listener = useListener;
-        if (listener != null) {
-            listener.run();
-        }
     }
 
     @Override
@@ -153,7 +133,6 @@ public final class ApplicationScheduler implements JobScheduler {
     /** An instance that has started before the first job was scheduled uses the jobs, too. */
     private JobHandler recording(JobHandler handler) {
         return job -> {
-            used();
             afterRecord().subscribe();
             return handler.trigger(job);
         };
@@ -166,10 +145,12 @@ public final class ApplicationScheduler implements JobScheduler {
 
     @Override
     public Mono<Void> schedule(Job job, boolean overwrite) {
-        return afterMove()
-                .then(afterRecord())
-                .then(Mono.defer(() -> delegate.schedule(job, overwrite)))
-                .doOnSuccess(done -> used());
+        return afterMove().then(afterRecord()).then(Mono.defer(() -> delegate.schedule(job, overwrite)));
+    }
+
+    @Override
+    public void checkStore() {
+        delegate.checkStore();
     }
 
     @Override
@@ -200,10 +181,6 @@ public final class ApplicationScheduler implements JobScheduler {
     @Override
     public void startJobs(JobHandler handler) {
         delegate.startJobs(recording(handler));
-        if (useListener != null) {
-            // A local list costs no query. If it fails, the first trigger shows that there are jobs.
-            list(JobTarget.APPLICATION).next().onErrorComplete().subscribe(job -> used());
-        }
     }
 
     @Override
@@ -214,9 +191,6 @@ public final class ApplicationScheduler implements JobScheduler {
     @Override
     public void deliverReminders(Set<String> actorTypes, JobHandler handler) {
         delegate.deliverReminders(actorTypes, recording(handler));
-        if (!actorTypes.isEmpty()) {
-            used();
-        }
     }
 
     @Override

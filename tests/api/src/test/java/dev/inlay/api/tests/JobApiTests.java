@@ -12,6 +12,8 @@ import dev.inlay.api.ApiOptions;
 import dev.inlay.api.grpc.GrpcApiServer;
 import dev.inlay.app.AppChannel;
 import dev.inlay.app.AppHealth;
+import dev.inlay.component.ComponentManifest;
+import dev.inlay.component.ResourceSource;
 import dev.inlay.message.InvokeRequest;
 import dev.inlay.message.InvokeResponse;
 import io.dapr.client.DaprClient;
@@ -39,6 +41,7 @@ import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
+import java.util.Map;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
@@ -57,6 +60,8 @@ class JobApiTests extends AppCallbackAlphaGrpc.AppCallbackAlphaImplBase implemen
     private final LoopResources loops = LoopResources.create("jobs", 1, true);
     private final InlayRuntime runtime = InlayRuntimes.builder(
                     RuntimeOptions.of("orders").withHostAddress("127.0.0.1"))
+            .component(ComponentManifest.of("store", "state.in-memory", "v1", Map.of(), ResourceSource.of("the test")))
+            .defaultActorStore("store")
             .build();
     private final GrpcApiServer api =
             GrpcApiServer.builder(runtime.api(() -> {}), options(), loops).build();

@@ -39,7 +39,7 @@ public final class InlayEndpoint {
     private static final Duration TIMEOUT = Duration.ofSeconds(5);
 
     private static final String SECOND_INSTANCE =
-            "Another instance of this application runs its own actors and jobs. Set inlay.cluster.store in all of them.";
+            "Another instance of this application runs actors and jobs without a cluster. Set inlay.cluster.store in all of them.";
 
     private final InlayRuntime runtime;
     private final TimeSource time;
@@ -58,14 +58,17 @@ public final class InlayEndpoint {
     /** The report. A broker or scheduler that is unavailable only affects its own section. */
     @ReadOperation
     public Mono<Map<String, Object>> report() {
-        return Mono.zip(subscriptions(), jobs(), (subscriptions, jobs) -> new ReportFields()
-                .with("appId", runtime.app().appId())
-                .with("warning", runtime.secondInstanceWarning() == null ? null : SECOND_INSTANCE)
-                .with("members", new MemberReport(runtime).read())
-                .with("actors", actors())
-                .with("subscriptions", subscriptions)
-                .with("jobs", jobs)
-                .values());
+        return Mono.zip(
+                subscriptions(),
+                jobs(),
+                (subscriptions, jobs) -> new ReportFields()
+                        .with("appId", runtime.app().appId())
+                        .with("warning", runtime.secondInstanceWarning() == null ? null : SECOND_INSTANCE)
+                        .with("members", new MemberReport(runtime).read())
+                        .with("actors", actors())
+                        .with("subscriptions", subscriptions)
+                        .with("jobs", jobs)
+                        .values());
     }
 
     private ReportFields actors() {
@@ -73,10 +76,12 @@ public final class InlayEndpoint {
         ActorRuntimeStatus status = actors.status();
         Map<String, Long> stuck = actors.stuckTurns().stream()
                 .collect(Collectors.groupingBy(turn -> turn.actor().type(), Collectors.counting()));
-        return ReportFields.section(status.activeActors().entrySet(), type -> new ReportFields()
-                        .with("type", type.getKey())
-                        .with("active", type.getValue())
-                        .with("stuck", stuck.getOrDefault(type.getKey(), 0L)))
+        return ReportFields.section(
+                        status.activeActors().entrySet(),
+                        type -> new ReportFields()
+                                .with("type", type.getKey())
+                                .with("active", type.getValue())
+                                .with("stuck", stuck.getOrDefault(type.getKey(), 0L)))
                 .with("ready", status.isHostReady());
     }
 
@@ -150,12 +155,16 @@ public final class InlayEndpoint {
         }
 
         ReportFields section() {
-            return ReportFields.section(first, job -> new ReportFields()
-                            .with("name", job.name())
-                            .with("schedule", job.schedule())
-                            .with(
-                                    "nextTime",
-                                    job.next() == null ? null : job.next().toString()))
+            return ReportFields.section(
+                            first,
+                            job -> new ReportFields()
+                                    .with("name", job.name())
+                                    .with("schedule", job.schedule())
+                                    .with(
+                                            "nextTime",
+                                            job.next() == null
+                                                    ? null
+                                                    : job.next().toString()))
                     .with("total", total)
                     .with("due", timed == 0 && total > 0 ? null : due);
         }

@@ -5,6 +5,7 @@ import dev.inlay.actor.RawActorClient;
 import dev.inlay.actor.internal.RuntimeActors;
 import dev.inlay.app.AppChannel;
 import dev.inlay.cluster.ClusterStatus;
+import dev.inlay.cluster.internal.InstanceSigns;
 import dev.inlay.cluster.internal.PortlessAddress;
 import dev.inlay.component.Component;
 import dev.inlay.component.ComponentHandle;
@@ -105,6 +106,9 @@ public final class StartupSummary implements ApplicationListener<AvailabilityCha
         ClusterStatus cluster = runtime.clusterStatus();
         if (cluster == null && beans.getBean(InlayProperties.class).isolated()) {
             return "none, because the application is isolated, as in a test";
+        } else if (cluster == null
+                && runtime.client(InstanceSigns.class).isWaiting().getAsBoolean()) {
+            return "none, and another instance runs the actors, workflows and jobs until it stops";
         } else if (cluster == null) {
             return runtime.client(RuntimeActors.class).areShared()
                     ? "a placement service assigns actors and workflows to the instances"

@@ -64,7 +64,7 @@ public final class CallerTransaction {
 
     /** Runs an action that does not block if the caller's transaction is rolled back, also to a savepoint of JDBC. */
     public static Mono<Void> afterRollback(Runnable undo) {
-        return participant(RollbackActions.class, RollbackActions::new)
+        return participant(TransactionActions.AfterRollback.class, TransactionActions.AfterRollback::new)
                 .doOnNext(actions -> actions.add(undo))
                 .then();
     }

@@ -6,6 +6,7 @@ import dev.inlay.internal.sql.Database;
 import dev.inlay.internal.sql.Row;
 import dev.inlay.internal.sql.WorkQueue;
 import dev.inlay.spring.internal.sql.JdbcSql;
+import dev.inlay.spring.outbox.TransactionActions.AfterCommit;
 import dev.inlay.time.internal.DetachedThreads;
 import java.sql.DatabaseMetaData;
 import java.sql.SQLException;
@@ -14,6 +15,7 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Function;
+import java.util.stream.Stream;
 import javax.sql.DataSource;
 import org.jspecify.annotations.Nullable;
 import org.springframework.dao.DataAccessException;
@@ -146,7 +148,8 @@ public final class JdbcDatabase implements SqlDatabase, AutoCloseable {
         if (known == null) {
             known = !ConnectionPools.isPlain(dataSource)
                     || managers.stream()
-                            .filter(manager -> JdbcDatabases.dataSource(manager).allMatch(dataSource::equals))
+                            .filter(manager -> Stream.ofNullable(ConnectionPools.dataSourceOf(manager))
+                                    .allMatch(dataSource::equals))
                             .anyMatch(manager -> ConnectionPools.mayRoute(manager, dataSource));
             mayRoute = known;
         }
@@ -204,7 +207,8 @@ public final class JdbcDatabase implements SqlDatabase, AutoCloseable {
     public Mono<Void> afterCommit(Runnable action) {
         return CallerConnection.ifGiven(
                 given -> given.afterPossibleCommit(action),
-                () -> Mono.fromRunnable(() -> AfterCommitActions.add(action)));
+                () -> Mono.fromRunnable(() -> ThreadParticipation.of(AfterCommit.class, AfterCommit::new)
+                        .add(action)));
     }
 
     @Override

@@ -4,12 +4,11 @@ import dev.inlay.annotation.InternalApi;
 import java.util.Collection;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Objects;
 import java.util.Set;
 import java.util.stream.Stream;
 import javax.sql.DataSource;
 import org.jspecify.annotations.Nullable;
-import org.springframework.beans.BeanWrapper;
-import org.springframework.beans.PropertyAccessorFactory;
 import org.springframework.jdbc.datasource.TransactionAwareDataSourceProxy;
 import org.springframework.transaction.PlatformTransactionManager;
 
@@ -29,7 +28,10 @@ public record JdbcDatabases(List<JdbcDatabase> all) implements AutoCloseable {
     public static JdbcDatabases of(
             @Nullable DataSource primary, boolean isGlobal, Collection<PlatformTransactionManager> managers) {
         Set<DataSource> others = new LinkedHashSet<>();
-        managers.stream().flatMap(JdbcDatabases::dataSource).forEach(others::add);
+        managers.stream()
+                .map(ConnectionPools::dataSourceOf)
+                .filter(Objects::nonNull)
+                .forEach(others::add);
         // A transaction manager works on the target of this proxy.
         DataSource main =
                 primary instanceof TransactionAwareDataSourceProxy proxy ? proxy.getTargetDataSource() : primary;
@@ -44,15 +46,6 @@ public record JdbcDatabases(List<JdbcDatabase> all) implements AutoCloseable {
                                 .map(dataSource ->
                                         new JdbcDatabase(dataSource, false, false, managers, SqlDatabase.TIMEOUT)))
                 .toList());
-    }
-
-    /** By the name of the property, because the managers of JDBC, JPA and Hibernate have no type in common that has it. */
-    static Stream<DataSource> dataSource(PlatformTransactionManager manager) {
-        BeanWrapper properties = PropertyAccessorFactory.forBeanPropertyAccess(manager);
-        return properties.isReadableProperty("dataSource")
-                        && properties.getPropertyValue("dataSource") instanceof DataSource source
-                ? Stream.of(source)
-                : Stream.empty();
     }
 
     /** Ends the threads. */

@@ -67,6 +67,6 @@ final class ReactiveParticipation implements TransactionSynchronization, Ordered
 
     @Override
     public int getOrder() {
-        return HIGHEST_PRECEDENCE;
+        return participant.order();
     }
 }

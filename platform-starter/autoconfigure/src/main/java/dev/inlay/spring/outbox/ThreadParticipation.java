@@ -4,6 +4,7 @@ import dev.inlay.time.BlockingCalls;
 import java.util.function.Supplier;
 import org.springframework.transaction.support.TransactionSynchronization;
 import org.springframework.transaction.support.TransactionSynchronizationManager;
+import reactor.core.publisher.Mono;
 
 /** Connects a participant with the transaction of a thread. */
 final class ThreadParticipation implements TransactionSynchronization {
@@ -18,7 +19,9 @@ final class ThreadParticipation implements TransactionSynchronization {
     /** The transaction's participant of this type, which the first call creates. */
     static <P extends TransactionParticipant> P of(Class<P> type, Supplier<P> factory) {
         for (TransactionSynchronization each : TransactionSynchronizationManager.getSynchronizations()) {
-            if (each instanceof ThreadParticipation registered && type.isInstance(registered.participant)) {
+            if (each instanceof ThreadParticipation registered
+                    && !registered.hasEnded
+                    && type.isInstance(registered.participant)) {
                 return type.cast(registered.participant);
             }
         }
@@ -53,13 +56,16 @@ final class ThreadParticipation implements TransactionSynchronization {
             return;
         }
         hasEnded = true;
-        // The interrupt of a stopped run must not keep the participant from cleaning up.
-        BlockingCalls.awaitDespiteInterrupt(
-                participant.ended(status == STATUS_COMMITTED), "the end of a JDBC transaction", "R2DBC");
+        Mono<Void> rest = participant.ended(status == STATUS_COMMITTED);
+        // A thread that must not block may end a transaction that leaves nothing to wait for.
+        if (!rest.equals(Mono.empty())) {
+            // The interrupt of a stopped run must not keep the participant from cleaning up.
+            BlockingCalls.awaitDespiteInterrupt(rest, "the end of a JDBC transaction", "R2DBC");
+        }
     }
 
     @Override
     public int getOrder() {
-        return HIGHEST_PRECEDENCE;
+        return participant.order();
     }
 }

@@ -1,5 +1,6 @@
 package dev.inlay.spring.outbox;
 
+import org.springframework.core.Ordered;
 import reactor.core.publisher.Mono;
 
 /** What lasts as long as one transaction of JDBC, JPA or R2DBC. See {@link CallerTransaction#participant}. */
@@ -8,7 +9,7 @@ interface TransactionParticipant {
     /** An exception rolls the transaction back. */
     default void beforeCommit() {}
 
-    /** Runs once, before the application's own callbacks. */
+    /** Runs once. */
     default Mono<Void> ended(boolean isCommitted) {
         return Mono.empty();
     }
@@ -17,4 +18,9 @@ interface TransactionParticipant {
     default void savepoint(Object savepoint) {}
 
     default void savepointRollback(Object savepoint) {}
+
+    /** The place among the callbacks of the transaction; by default, before those of the application. */
+    default int order() {
+        return Ordered.HIGHEST_PRECEDENCE;
+    }
 }

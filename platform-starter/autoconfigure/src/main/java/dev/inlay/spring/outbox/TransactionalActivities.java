@@ -7,7 +7,6 @@ import dev.inlay.workflow.internal.typed.activity.ExactlyOnce;
 import java.lang.reflect.Method;
 import java.time.Duration;
 import java.util.HashMap;
-import java.util.List;
 import java.util.Map;
 import java.util.function.Function;
 import java.util.function.UnaryOperator;
@@ -110,9 +109,9 @@ final class TransactionalActivities implements ActivityTransactions {
         }
         // A manager of JTA has no resource of its own, and includes the primary database.
         boolean isGlobal = manager instanceof JtaTransactionManager;
-        List<DataSource> own = JdbcDatabases.dataSource(manager).toList();
+        DataSource own = ConnectionPools.dataSourceOf(manager);
         return all.all().stream()
-                .filter(database -> own.contains(database.dataSource()) || (isGlobal && database.isPrimary()))
+                .filter(database -> database.dataSource().equals(own) || (isGlobal && database.isPrimary()))
                 .findFirst()
                 .<ExactlyOnce>map(database -> {
                     ActivityTable table = table(database.dataSource(), database);

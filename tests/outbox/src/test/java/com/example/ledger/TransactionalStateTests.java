@@ -7,13 +7,9 @@ import static org.awaitility.Awaitility.await;
 import com.example.ledger.Accounts.Account;
 import com.example.ledger.RunningLedger.Driver;
 import com.example.runs.Server;
-import dev.inlay.InlayRuntime;
 import dev.inlay.actor.ActorClient;
 import dev.inlay.codec.TypeRef;
-import dev.inlay.error.InlayException;
-import dev.inlay.error.LockError;
 import dev.inlay.error.StateError;
-import dev.inlay.lock.BlockingHeldLock;
 import dev.inlay.lock.HeldLock;
 import dev.inlay.lock.LockClient;
 import dev.inlay.state.BlockingStateClient;
@@ -24,7 +20,6 @@ import dev.inlay.state.StateOperation;
 import dev.inlay.state.StateOptions;
 import dev.inlay.state.StateQuery;
 import dev.inlay.state.StateStoreException;
-import io.zonky.test.db.postgres.embedded.EmbeddedPostgres;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -32,18 +27,12 @@ import java.sql.Connection;
 import java.sql.Statement;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
-import java.util.stream.Stream;
 import javax.sql.DataSource;
-import org.junit.jupiter.api.AfterAll;
-import org.junit.jupiter.api.BeforeAll;
-import org.junit.jupiter.api.Named;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -61,83 +50,7 @@ import reactor.core.publisher.Flux;
 import reactor.core.publisher.Mono;
 import reactor.core.scheduler.Schedulers;
 
-class TransactionalStateTests {
-
-    private static final Duration LIMIT = Duration.ofSeconds(30);
-    private static final Map<String, RunningLedger> LEDGERS = new LinkedHashMap<>();
-
-    @SuppressWarnings("NullAway.Init")
-    private static EmbeddedPostgres server;
-
-    private static final class Abort extends RuntimeException {}
-
-    @BeforeAll
-    static void start() throws IOException {
-        server = EmbeddedPostgres.builder()
-                .setPGStartupWait(Duration.ofMinutes(1))
-                .start();
-        for (Driver driver : List.of(Driver.JDBC, Driver.R2DBC)) {
-            for (String version : List.of("v1", "v2")) {
-                String name = driver + "_" + version;
-                LEDGERS.put(
-                        name,
-                        new RunningLedger(
-                                server,
-                                name.toLowerCase(Locale.ROOT),
-                                driver,
-                                version,
-                                "--inlay.components.lockstore.type=lock.postgresql",
-                                "--inlay.components.lockstore.init-timeout=60s",
-                                "--inlay.components.archive.type=state.postgresql",
-                                "--inlay.components.archive.init-timeout=60s",
-                                "--inlay.components.archive.version=v2",
-                                "--inlay.components.archive.metadata.tablePrefix=archive_"));
-            }
-        }
-        for (Server other : List.of(Server.MARIADB, Server.MYSQL)) {
-            LEDGERS.put(
-                    other.name(),
-                    new RunningLedger(
-                            other.newDatabase(),
-                            Driver.JDBC,
-                            "state.mysql",
-                            "v1",
-                            "--inlay.components.lockstore.type=lock.mysql",
-                            "--inlay.components.lockstore.init-timeout=60s",
-                            "--inlay.components.archive.type=state.mysql",
-                            "--inlay.components.archive.init-timeout=60s",
-                            "--inlay.components.archive.metadata.tableName=archive"));
-        }
-    }
-
-    @AfterAll
-    static void stop() throws IOException {
-        LEDGERS.values().forEach(RunningLedger::close);
-        server.close();
-    }
-
-    static Stream<Named<RunningLedger>> ledgers() {
-        return LEDGERS.entrySet().stream().map(each -> Named.of(each.getKey(), each.getValue()));
-    }
-
-    /** For what needs schemas, or the clock of a transaction. */
-    static Stream<Named<RunningLedger>> onPostgres() {
-        return ledgers().filter(each -> each.getPayload().isPostgres);
-    }
-
-    private static RunningLedger ledger(String name) {
-        return Objects.requireNonNull(LEDGERS.get(name));
-    }
-
-    private static Mono<Void> rolledBack(RunningLedger ledger, int propagation, Mono<?> work) {
-        return ledger.inTransaction(
-                        new DefaultTransactionDefinition(propagation), work.then(Mono.<Void>error(Abort::new)))
-                .onErrorComplete(Abort.class);
-    }
-
-    private static void rollBack(RunningLedger ledger, Mono<?> work) {
-        rolledBack(ledger, TransactionDefinition.PROPAGATION_REQUIRED, work).block(LIMIT);
-    }
+class TransactionalStateTests extends SharedLedgers {
 
     private static Mono<Void> conflicts(Mono<Void> write) {
         return write.then(Mono.<Void>error(() -> new AssertionError("no conflict")))
@@ -602,57 +515,5 @@ class TransactionalStateTests {
             state.immediately().save("unknown", 2);
             assertThat(state.get("unknown", Integer.class)).contains(2);
         });
-    }
-
-    @ParameterizedTest(autoCloseArguments = false)
-    @MethodSource("ledgers")
-    void a_lock_is_held_until_its_transaction_ends_and_can_be_taken_again_in_it(RunningLedger ledger) {
-        LockClient locks = ledger.bean(LockClient.class);
-        LockClient outside = ledger.bean(InlayRuntime.class).client(LockClient.class);
-        Mono<Long> token =
-                ledger.onOwnThread(locks.withLock("account", Duration.ZERO, lock -> Mono.just(lock.fencingToken())));
-        Mono<Void> work = token.flatMap(
-                        first -> token.doOnNext(second -> assertThat(second).isEqualTo(first)))
-                .then(outside.tryLock("account").hasElement())
-                .doOnNext(isFree -> assertThat(isFree).isFalse())
-                .then();
-
-        ledger.inTransaction(work).block(LIMIT);
-        rollBack(ledger, work);
-
-        assertThat(outside.blocking().withLock("account", Duration.ZERO, BlockingHeldLock::isHeld))
-                .isTrue();
-    }
-
-    @ParameterizedTest(autoCloseArguments = false)
-    @MethodSource("ledgers")
-    void a_new_transaction_cannot_take_the_lock_that_the_suspended_one_keeps(RunningLedger ledger) {
-        LockClient locks = ledger.bean(LockClient.class);
-        Mono<Long> token =
-                ledger.onOwnThread(locks.withLock("kept", Duration.ZERO, lock -> Mono.just(lock.fencingToken())));
-        Mono<Boolean> inner = ledger.inTransaction(
-                new DefaultTransactionDefinition(TransactionDefinition.PROPAGATION_REQUIRES_NEW),
-                ledger.onOwnThread(locks.tryLock("kept").hasElement()));
-
-        assertThat(ledger.inTransaction(token.then(inner)).block(LIMIT)).isFalse();
-    }
-
-    @ParameterizedTest(autoCloseArguments = false)
-    @MethodSource("onPostgres")
-    void the_loss_of_a_lock_prevents_the_commit(RunningLedger ledger) {
-        Mono<Void> lose = ledger.onOwnThread(ledger.bean(LockClient.class)
-                .lease(Duration.ofSeconds(1))
-                .lock("fragile", Duration.ZERO)
-                .delayUntil(lock -> Mono.fromRunnable(() -> ledger.admin.update("delete from inlay_locks"))
-                        .subscribeOn(Schedulers.boundedElastic()))
-                .flatMap(HeldLock::whenLost));
-
-        assertThatThrownBy(
-                        () -> ledger.inTransaction(ledger.insert("unprotected").then(lose))
-                                .block(LIMIT))
-                .isInstanceOfSatisfying(
-                        InlayException.class, error -> assertThat(error.code()).isEqualTo(LockError.LOST));
-
-        assertThat(ledger.hasRow("unprotected")).isFalse();
     }
 }

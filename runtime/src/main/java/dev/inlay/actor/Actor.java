@@ -79,12 +79,13 @@ public @interface Actor {
 
     /**
      * Whether changes of reminders are committed atomically with the actor's state, as the events of
-     * {@link ActorContext#publishClient} are. Otherwise, a call whose state cannot be saved can leave a reminder
-     * behind. The option costs one additional write in each call that changes a reminder.
+     * {@link ActorContext#publishClient} are. In each call that changes a reminder, that costs one additional write, and a
+     * reminder that resumes the change after a crash. With {@code false}, a call whose state cannot be saved can leave a
+     * reminder behind. The option has no effect on an actor without an {@link ActorContext}, whose reminders are all declared.
      *
      * @return whether reminders are part of the commit
      */
-    boolean transactionalReminders() default false;
+    boolean transactionalReminders() default true;
 
     /**
      * The maximum number of nested calls of a {@link #reentrant} actor. A deeper call fails with

@@ -9,9 +9,8 @@ import org.jspecify.annotations.Nullable;
  * The actor gets the context as a constructor parameter.
  *
  * <p>Changes of reminders and timers are applied when the call ends, and are discarded if the method throws an
- * exception. If a change cannot be applied, the call fails. Reminders are created before the state is saved, and
- * deleted after it is saved. Saved state therefore never lacks its reminder. However, a reminder can exist without its
- * state, unless the actor has {@link Actor#transactionalReminders}.
+ * exception. Changes of reminders are saved with the state, and are retried until the scheduler has accepted them; see
+ * {@link Actor#transactionalReminders}.
  *
  * <p>Changes are possible only during a call, and not in {@link ReadOnly @ReadOnly} methods. The context is not
  * thread-safe.

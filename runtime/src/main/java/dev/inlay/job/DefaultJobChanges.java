@@ -34,7 +34,7 @@ record DefaultJobChanges(DefaultJobClient immediate, TimeSource time) implements
     @Override
     public JobClient client(JobOutbox outbox, TaskSink.Source transactions) {
         Mono<TaskSink> ofTurn = Mono.deferContextual(subscriber -> Mono.justOrEmpty(TurnMessages.of(subscriber)))
-                .map(turn -> sinkOf(JobOutbox.ofTurn(turn)));
+                .map(turn -> sinkOf((_, change) -> TurnMessages.offer(turn, change)));
         return new TransactionalJobClient(immediate, outbox, transactions, ofTurn, time);
     }
 
@@ -72,6 +72,12 @@ record DefaultJobChanges(DefaultJobClient immediate, TimeSource time) implements
                                 scheduler.noteUse();
                             }
                         });
+    }
+
+    @Override
+    public Mono<Void> checkRights(TaskTable.Caller caller) {
+        TaskTable table = immediate.scheduler().extension(TaskTable.class);
+        return table == null ? Mono.empty() : table.checkRights(caller);
     }
 
     @Override

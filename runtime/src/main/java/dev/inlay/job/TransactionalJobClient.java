@@ -154,10 +154,11 @@ record TransactionalJobClient(
     private Mono<Void> deleteTasks(Mono<Void> deletion) {
         return transactions
                 .current()
+                .switchIfEmpty(ofTurn)
                 .flatMap(
                         sink -> Mono.error(
                                 new IllegalStateException(
-                                        "the deletion of background tasks cannot be part of a transaction (cure: call cancel or immediately().delete, which a rollback does not take back; or use a named job)")))
+                                        "the deletion of background tasks cannot be part of a transaction or of the call of an actor (cure: call cancel or immediately().delete, which a rollback does not take back; or use a named job)")))
                 .then(deletion);
     }
 

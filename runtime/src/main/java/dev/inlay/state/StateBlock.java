@@ -76,10 +76,13 @@ public record StateBlock(String defaultStore) implements BuildingBlock<NoSetting
             migration.reload();
         });
         TransactionalClients.Factory transactional = ofCaller -> {
-            RawStateClient joining = new TransactionalStoreClient(raw, ofCaller);
-            return new TransactionalClients(StateClients.of(joining, context.json()), joining);
+            RawStateClient joining = new TransactionalStoreClient(raw, ofCaller, false);
+            return new TransactionalClients(
+                    StateClients.of(new TransactionalStoreClient(raw, ofCaller, true), context.json()),
+                    StateClients.of(joining, context.json()),
+                    joining);
         };
-        return new Instance(StateClients.of(raw, context.json()), raw, transactional, outbox, migration);
+        return new Instance(transactional.create(Mono.empty()).bean(), raw, transactional, outbox, migration);
     }
 
     private record Instance(

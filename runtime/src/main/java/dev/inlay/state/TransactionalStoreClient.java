@@ -1,5 +1,6 @@
 package dev.inlay.state;
 
+import dev.inlay.pubsub.internal.TurnMessages;
 import dev.inlay.state.internal.SqlTransaction;
 import java.util.List;
 import java.util.Map;
@@ -12,18 +13,36 @@ final class TransactionalStoreClient implements RawStateClient {
 
     private final StoreClient plain;
     private final Mono<List<SqlTransaction>> ofCaller;
+    private final boolean refusesTurn;
     private final Mono<RawStateClient> forCaller;
+    private final Mono<RawStateClient> forWriter;
 
-    /** @param ofCaller see {@link dev.inlay.state.internal.TransactionalClients.Factory#create} */
-    TransactionalStoreClient(StoreClient plain, Mono<List<SqlTransaction>> ofCaller) {
+    /**
+     * @param ofCaller see {@link dev.inlay.state.internal.TransactionalClients.Factory#create}
+     * @param refusesTurn whether a write fails in the call of an actor that is in no transaction, because the turn cannot take it back
+     */
+    TransactionalStoreClient(StoreClient plain, Mono<List<SqlTransaction>> ofCaller, boolean refusesTurn) {
         this.plain = plain;
         this.ofCaller = ofCaller;
-        this.forCaller = ofCaller.map(plain::in).defaultIfEmpty(plain);
+        this.refusesTurn = refusesTurn;
+        Mono<RawStateClient> inTransaction = ofCaller.map(plain::in);
+        this.forCaller = inTransaction.defaultIfEmpty(plain);
+        this.forWriter = refusesTurn ? inTransaction.switchIfEmpty(outsideOfTurn(plain)) : forCaller;
+    }
+
+    private static Mono<RawStateClient> outsideOfTurn(RawStateClient plain) {
+        Mono<RawStateClient> allowed = Mono.just(plain);
+        return Mono.deferContextual(
+                subscriber -> TurnMessages.of(subscriber) == null
+                        ? allowed
+                        : Mono.error(
+                                new IllegalStateException(
+                                        "a write of StateClient cannot be part of the call of an actor (cure: keep the value in an ActorState; to let it happen whether or not the call succeeds, use StateClient.immediately())")));
     }
 
     @Override
     public RawStateClient store(String name) {
-        return new TransactionalStoreClient(plain.store(name), ofCaller);
+        return new TransactionalStoreClient(plain.store(name), ofCaller, refusesTurn);
     }
 
     @Override
@@ -58,27 +77,27 @@ final class TransactionalStoreClient implements RawStateClient {
 
     @Override
     public Mono<Void> set(StoreSet request) {
-        return forCaller.flatMap(client -> client.set(request));
+        return forWriter.flatMap(client -> client.set(request));
     }
 
     @Override
     public Mono<Void> setAll(List<StoreSet> requests) {
-        return forCaller.flatMap(client -> client.setAll(requests));
+        return forWriter.flatMap(client -> client.setAll(requests));
     }
 
     @Override
     public Mono<Void> delete(StoreDelete request) {
-        return forCaller.flatMap(client -> client.delete(request));
+        return forWriter.flatMap(client -> client.delete(request));
     }
 
     @Override
     public Mono<Void> deleteAll(List<StoreDelete> requests) {
-        return forCaller.flatMap(client -> client.deleteAll(requests));
+        return forWriter.flatMap(client -> client.deleteAll(requests));
     }
 
     @Override
     public Mono<Void> transact(List<StoreOperation> operations, Map<String, String> metadata) {
-        return forCaller.flatMap(client -> client.transact(operations, metadata));
+        return forWriter.flatMap(client -> client.transact(operations, metadata));
     }
 
     @Override

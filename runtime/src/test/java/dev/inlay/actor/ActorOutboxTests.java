@@ -61,7 +61,7 @@ class ActorOutboxTests {
     private final List<Instance> instances = new ArrayList<>();
 
     /** Each step is a word, and what it works with. */
-    @Actor(value = "Order", reentrant = true, transactionalReminders = true)
+    @Actor(value = "Order", reentrant = true)
     static class OrderActor {
 
         private final ActorState<Integer> calls;

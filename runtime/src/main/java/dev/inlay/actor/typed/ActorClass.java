@@ -240,8 +240,9 @@ public final class ActorClass {
         return type;
     }
 
+    /** Without a context, all reminders are declared. The state records those, and one that a failed save has left behind ends when it is due. */
     boolean hasTransactionalReminders() {
-        return settings.transactionalReminders();
+        return settings.transactionalReminders() && constructor.takesContext();
     }
 
     /**

@@ -70,6 +70,10 @@ record ActorConstructor(Constructor<?> constructor, List<Parameter> parameters, 
         return values;
     }
 
+    boolean takesContext() {
+        return parameters.stream().anyMatch(parameter -> parameter.getType() == ActorContext.class);
+    }
+
     List<Parameter> dependencies() {
         return parameters.stream()
                 .filter(parameter ->

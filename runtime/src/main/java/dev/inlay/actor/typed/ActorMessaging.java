@@ -1,25 +1,33 @@
 package dev.inlay.actor.typed;
 
 import dev.inlay.internal.call.StoredContext;
+import dev.inlay.internal.deadletter.UndeliverableException;
 import dev.inlay.job.JobClient;
 import dev.inlay.job.internal.JobChanges;
-import dev.inlay.job.internal.JobOutbox;
 import dev.inlay.pubsub.EventPreparation;
 import dev.inlay.pubsub.PublishClient;
 import dev.inlay.pubsub.PublishRequest;
 import dev.inlay.pubsub.RawPublishClient;
+import dev.inlay.pubsub.internal.TurnMessages;
 import dev.inlay.time.TimeSource;
+import dev.inlay.workflow.internal.LazyWorkflows;
+import dev.inlay.workflow.internal.typed.BeanWorkflows;
+import dev.inlay.workflow.internal.typed.client.WorkflowOutbox;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 import reactor.core.publisher.Mono;
 
 /**
- * The way of the events and jobs that are part of the commits of actors. Thread-safe.
+ * The way of the events, jobs and calls of workflows that are part of the commits of actors. Thread-safe.
  *
  * @param clients the clients of the runtime by their types
  * @param context what is stored with reminders
  */
 record ActorMessaging(Function<Class<?>, Object> clients, StoredContext context, TimeSource time) {
+
+    private static final Logger LOG = LoggerFactory.getLogger(ActorMessaging.class);
 
     private <T> T client(Class<T> type) {
         return type.cast(clients.apply(type));
@@ -34,11 +42,20 @@ record ActorMessaging(Function<Class<?>, Object> clients, StoredContext context,
 
     /** @param turn gets the changes */
     JobClient jobClient(Consumer<PublishRequest> turn) {
-        return client(JobChanges.class).client(JobOutbox.ofTurn(turn));
+        return client(JobChanges.class).client((_, change) -> TurnMessages.offer(turn, change));
     }
 
     /** Sends what one of these clients has given to a turn. */
     Mono<Void> send(PublishRequest message) {
+        if (message.pubsub().equals(WorkflowOutbox.DESTINATION)) {
+            // A call that the workflow has refused would block all later ones for good.
+            return Mono.defer(() -> BeanWorkflows.relay(client(LazyWorkflows.class), message))
+                    .doOnError(
+                            UndeliverableException.class,
+                            refusal ->
+                                    LOG.error("A call of a workflow by an actor is skipped: {}", refusal.getMessage()))
+                    .onErrorComplete(UndeliverableException.class);
+        }
         return Mono.defer(() -> client(JobChanges.class)
                 .orElse(event -> client(EventPreparation.class)
                         .inTraceOf(event, () -> client(RawPublishClient.class).publish(event)))

@@ -27,6 +27,9 @@ public interface JobChanges {
     /** No transaction reaches it unless the scheduler is that of a cluster on PostgreSQL or MySQL. */
     TaskTable taskTable();
 
+    /** See {@link TaskTable#checkRights}. */
+    Mono<Void> checkRights(TaskTable.Caller caller);
+
     /** The clock from which delays count. */
     TimeSource time();
 

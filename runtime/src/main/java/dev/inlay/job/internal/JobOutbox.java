@@ -1,7 +1,6 @@
 package dev.inlay.job.internal;
 
 import dev.inlay.pubsub.PublishRequest;
-import java.util.function.Consumer;
 import java.util.function.Supplier;
 import reactor.core.publisher.Flux;
 import reactor.core.publisher.Mono;
@@ -11,11 +10,6 @@ public interface JobOutbox {
 
     /** The topic of a change that may concern any job. Other changes concern the same job only if their topics are equal. */
     String ANY_JOB = "jobs";
-
-    /** Gives every change to an actor's turn, which sends the change once the turn is saved. */
-    static JobOutbox ofTurn(Consumer<PublishRequest> turn) {
-        return (_, change) -> Mono.fromRunnable(() -> turn.accept(change.get())).thenReturn(true);
-    }
 
     /**
      * Stores a change if it has to wait, and tells whether it did. Otherwise the client makes the change at once.

@@ -12,8 +12,8 @@ import reactor.util.context.Context;
 import reactor.util.context.ContextView;
 
 /**
- * Leads from the clients of an application to the actor whose method calls them, which commits their events and changes of jobs with
- * its state. One object serves one call of a method. Thread-safe.
+ * Leads from the clients of an application to the actor whose method calls them, which commits their events, changes of jobs and calls of
+ * workflows with its state. One object serves one call of a method. Thread-safe.
  */
 public final class TurnMessages {
 
@@ -68,10 +68,12 @@ public final class TurnMessages {
     public static Mono<Boolean> offer(Supplier<PublishRequest> change) {
         return Mono.deferContextual(subscriber -> {
             Consumer<PublishRequest> turn = of(subscriber);
-            if (turn != null) {
-                turn.accept(change.get());
-            }
-            return Mono.just(turn != null);
+            return turn == null ? Mono.just(false) : offer(turn, change);
         });
+    }
+
+    /** Gives a message to this turn, which sends the message once the turn is saved. The result is always true. */
+    public static Mono<Boolean> offer(Consumer<PublishRequest> turn, Supplier<PublishRequest> message) {
+        return Mono.fromSupplier(message).doOnNext(turn).thenReturn(true);
     }
 }

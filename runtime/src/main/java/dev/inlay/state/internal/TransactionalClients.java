@@ -5,8 +5,13 @@ import dev.inlay.state.StateClient;
 import java.util.List;
 import reactor.core.publisher.Mono;
 
-/** Clients whose calls take part in the database transaction of their caller. The runtime itself never uses them. */
-public record TransactionalClients(StateClient typed, RawStateClient raw) {
+/**
+ * Clients whose calls take part in the database transaction of their caller. The runtime itself never uses them.
+ *
+ * @param bean refuses a write in the call of an actor that is in no transaction
+ * @param typed for repositories, which have no {@code immediately()}, and write at once in such a call, as those of JPA do
+ */
+public record TransactionalClients(StateClient bean, StateClient typed, RawStateClient raw) {
 
     /** A client of the state building block. */
     public interface Factory {

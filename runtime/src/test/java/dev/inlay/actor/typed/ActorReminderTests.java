@@ -22,6 +22,8 @@ import dev.inlay.scheduler.JobKey;
 import dev.inlay.scheduler.JobTarget;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
+import java.time.Instant;
+import java.util.Objects;
 import org.junit.jupiter.api.Test;
 
 /** Reminders and timers of actor classes. */
@@ -127,19 +129,44 @@ class ActorReminderTests {
         void strike() {}
     }
 
+    @Actor(value = "Cart", transactionalReminders = false)
+    static class PlainCartActor extends CartActor {
+
+        PlainCartActor(ActorState<Integer> items, ActorContext context) {
+            super(items, context);
+        }
+    }
+
     private final LocalActors actors = new LocalActors(CartActor.class);
+
+    private static void assertIsDueAfter(Job reminder, Instant call, Duration delay) {
+        assertThat(Instant.parse(Objects.requireNonNull(reminder.dueTime())))
+                .isBetween(call.plus(delay), Instant.now().plus(delay));
+    }
+
+    @Test
+    void aCallThatCannotBeSavedLeavesNoReminder() {
+        actors.storeFailure = new IllegalStateException("the store is not available");
+
+        assertThat(actors.call(CART, "plan", "\"tea\"")).contains("not available");
+
+        assertThat(actors.reminders).isEmpty();
+    }
 
     @Test
     void aDeclaredReminderExistsAsLongAsTheActorHasState() {
         actors.call(CART, "look", "");
         assertThat(actors.reminders).isEmpty();
 
+        Instant call = Instant.now();
         actors.call(CART, "add", "1");
-        assertThat(actors.reminders.get("expire"))
+        Job expire = Objects.requireNonNull(actors.reminders.get("expire"));
+        assertIsDueAfter(expire, call, Duration.ofMinutes(30));
+        assertThat(expire)
                 .isEqualTo(new Job(
                         new JobKey(JobTarget.actor("Cart", "42"), "expire"),
                         null,
-                        "30m",
+                        expire.dueTime(),
                         null,
                         null,
                         JobData.NONE,
@@ -175,7 +202,8 @@ class ActorReminderTests {
     }
 
     @Test
-    void aReminderIsCreatedBeforeTheStateAndDeletedAfterIt() {
+    void aReminderThatIsNotTransactionalIsCreatedBeforeTheStateAndDeletedAfterIt() {
+        LocalActors actors = new LocalActors(PlainCartActor.class);
         actors.call(CART, "plan", "\"tea\"");
         assertThat(actors.changes)
                 .containsExactly(
@@ -204,9 +232,11 @@ class ActorReminderTests {
 
     @Test
     void aReminderDeliversItsData() {
+        Instant call = Instant.now();
         actors.call(CART, "plan", "\"tea\"");
-        Job offer = actors.reminders.get("offer");
-        assertThat(offer).extracting(Job::dueTime, Job::schedule).containsExactly("5m0s", "@every 1h0m0s");
+        Job offer = Objects.requireNonNull(actors.reminders.get("offer"));
+        assertIsDueAfter(offer, call, Duration.ofMinutes(5));
+        assertThat(offer.schedule()).isEqualTo("@every 1h0m0s");
         actors.remind(CART, "offer");
         assertThat(actors.call(CART, "count", "")).isEqualTo("3");
     }

@@ -183,6 +183,10 @@ final class LocalActors implements RawActorClient {
     @Override
     public Mono<Void> createReminder(Job reminder, boolean overwrite) {
         return Mono.fromRunnable(() -> {
+            // The reminder of the outbox has nothing to do unless a process crashes; ActorOutboxTests covers that.
+            if (reminder.key().name().startsWith(ActorOutbox.KEY)) {
+                return;
+            }
             changes.add("create reminder " + reminder.key().name());
             reminders.put(reminder.key().name(), reminder);
         });

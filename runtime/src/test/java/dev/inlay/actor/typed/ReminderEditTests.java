@@ -239,7 +239,7 @@ class ReminderEditTests {
         deploy("2h");
         visit();
 
-        assertThat(scheduled("bonus").dueTime()).isEqualTo("2h");
+        assertThat(scheduled("bonus").dueTime()).isEqualTo(hour(4));
     }
 
     @Test

@@ -11,8 +11,12 @@ import dev.inlay.pubsub.Topic;
 import dev.inlay.spring.data.EnableStateRepositories;
 import dev.inlay.workflow.Activities;
 import dev.inlay.workflow.Activity;
+import dev.inlay.workflow.BlockingWorkflowClient;
 import dev.inlay.workflow.Run;
+import dev.inlay.workflow.Signal;
 import dev.inlay.workflow.Workflow;
+import dev.inlay.workflow.WorkflowClient;
+import dev.inlay.workflow.WorkflowContext;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.Map;
@@ -160,6 +164,82 @@ class Checkout {
         @Run
         public void run(Order order) {
             ThrowingConsumer.<Order>of(steps::pay).accept(order);
+        }
+    }
+
+    @Workflow("Delivery")
+    static class Delivery {
+
+        private final WorkflowContext flow;
+        private String address;
+
+        Delivery(WorkflowContext flow) {
+            this.flow = flow;
+        }
+
+        @Run
+        public String run() {
+            flow.await(() -> address != null);
+            return address;
+        }
+
+        @Signal
+        public void sendTo(String address) {
+            this.address = address;
+        }
+    }
+
+    /** Declares a transactional method for an actor without having the annotation of one. */
+    abstract static class Desk {
+
+        Till till;
+
+        @Transactional
+        public void inherited(String order) throws IOException {
+            till.clients.state.save(order, "paid");
+            Ending.CHECKED_EXCEPTION.apply(till.database);
+        }
+    }
+
+    @Actor("Courier")
+    static class Courier extends Desk {
+
+        private final WorkflowClient workflows;
+        private final JobClient jobs;
+
+        Courier(Till till, WorkflowClient workflows, JobClient jobs) {
+            this.jobs = jobs;
+            this.till = till;
+            this.workflows = workflows;
+        }
+
+        public void blocking(String order) {
+            BlockingWorkflowClient client =
+                    order.contains("immediately") ? workflows.immediately().blocking() : workflows.blocking();
+            client.signal(
+                    Delivery.class,
+                    client.start(Delivery.class, order, Delivery::run),
+                    delivery -> delivery.sendTo("home"));
+            Basket.check(order);
+        }
+
+        public Mono<Void> reactive(String order) {
+            return workflows
+                    .start(Delivery.class, order, Delivery::run)
+                    .then(workflows.signal(Delivery.class, order, delivery -> delivery.sendTo("home")))
+                    .then(Mono.fromRunnable(() -> Basket.check(order)));
+        }
+
+        public void signal(String order) {
+            workflows.blocking().signal(Delivery.class, order, delivery -> delivery.sendTo("nowhere"));
+        }
+
+        public void save(String key) {
+            (key.equals("immediately") ? till.clients.state.immediately() : till.clients.state).save(key, "saved");
+        }
+
+        public Mono<Void> deleteTask(String name) {
+            return jobs.delete(name);
         }
     }
 

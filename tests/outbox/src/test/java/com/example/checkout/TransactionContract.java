@@ -14,6 +14,7 @@ import dev.inlay.actor.ActorKey;
 import dev.inlay.actor.BlockingActorClient;
 import dev.inlay.job.JobOptions;
 import dev.inlay.pubsub.BlockingPublishClient;
+import dev.inlay.workflow.WorkflowClient;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -179,5 +180,49 @@ abstract class TransactionContract {
         // A read-only method has no commit to wait for.
         eventually(() ->
                 assertThat(clients.effects(method + "-failed")).isEqualTo(method.equals("readOnly") ? sent : Set.of()));
+    }
+
+    private void callCourier(String method, String argument) {
+        app.bean(BlockingActorClient.class).invoke(new ActorKey("Courier", "one"), method, argument, String.class);
+    }
+
+    private String addressOf(String order) {
+        return app.bean(WorkflowClient.class).result(order, String.class).block(Instance.LIMIT);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"blocking", "reactive"})
+    void theWorkflowClientOfAnActorJoinsItsTurn(String method) {
+        assertThatThrownBy(() -> callCourier(method, method + "-delivery-failed"))
+                .hasMessageContaining("the basket is empty");
+        // Its refusal must not hold up the later calls.
+        callCourier("signal", "absent");
+        callCourier(method, method + "-delivery");
+
+        assertThat(addressOf(method + "-delivery")).isEqualTo("home");
+        assertThat(app.workflows().get(method + "-delivery-failed")).isNull();
+        assertThatThrownBy(() -> callCourier(method, method + "-delivery")).hasMessageContaining("exists");
+    }
+
+    @Test
+    void aCallThatCannotJoinTheTurnOfAnActorNeedsImmediately() {
+        assertThatThrownBy(() -> callCourier("save", "refused")).hasMessageContaining("StateClient.immediately()");
+        assertThatThrownBy(() -> callCourier("deleteTask", "inlay.task:any"))
+                .hasMessageContaining("immediately().delete");
+        callCourier("save", "immediately");
+        assertThatThrownBy(() -> callCourier("blocking", "immediately-failed"))
+                .hasMessageContaining("the basket is empty");
+
+        assertThat(clients.state.get("refused", String.class)).isEmpty();
+        assertThat(clients.state.get("immediately", String.class)).contains("saved");
+        assertThat(addressOf("immediately-failed")).isEqualTo("home");
+    }
+
+    @Test
+    void aCheckedExceptionOfAnInheritedMethodOfAnActorCommitsNothing() {
+        assertThatThrownBy(() -> callCourier("inherited", "inherited"))
+                .hasMessageContaining("the provider does not answer");
+
+        assertThat(clients.state.get("inherited", String.class)).isEmpty();
     }
 }

@@ -30,7 +30,7 @@ final class BlockingStore {
     private final RawStateClient raw;
 
     BlockingStore(InlayRuntime runtime, String name) {
-        this(runtime.state(), runtime.client(RawStateClient.class), name);
+        this(runtime.state().immediately(), runtime.client(RawStateClient.class), name);
     }
 
     BlockingStore(StateClient state, RawStateClient raw, String name) {

@@ -103,7 +103,7 @@ public final class BeanWorkflows {
 
     /** @param outbox null if transactions are ignored */
     public WorkflowClient client(@Nullable WorkflowOutbox outbox) {
-        return new DefaultWorkflowClient(block, catalog, executions, recorder, outbox);
+        return new DefaultWorkflowClient(block, catalog, executions, recorder, new Deliveries(block, outbox, true));
     }
 
     /** Sends what a {@link WorkflowOutbox} has stored. A repetition has no effect. */

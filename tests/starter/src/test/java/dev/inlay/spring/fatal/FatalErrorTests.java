@@ -157,7 +157,7 @@ class FatalErrorTests {
 
         public Mono<Integer> afterStore() {
             count.set(1);
-            return state.save("key", 1).then(Mono.fromCallable(() -> overflow(0)));
+            return state.immediately().save("key", 1).then(Mono.fromCallable(() -> overflow(0)));
         }
 
         public Mono<Integer> afterRequest() {
@@ -291,8 +291,10 @@ class FatalErrorTests {
             })
     void aCallFailsAndChangesNothing(String method) {
         assertThatThrownBy(() -> call("Fragile", method, method))
-                .isInstanceOfSatisfying(ActorMethodException.class, failure -> assertThat(failure.errorCode())
-                        .isIn("StackOverflowError", "NoClassDefFoundError", "ExceptionInInitializerError"));
+                .isInstanceOfSatisfying(
+                        ActorMethodException.class,
+                        failure -> assertThat(failure.errorCode())
+                                .isIn("StackOverflowError", "NoClassDefFoundError", "ExceptionInInitializerError"));
 
         assertThat(call("Fragile", method, "count")).isZero();
     }

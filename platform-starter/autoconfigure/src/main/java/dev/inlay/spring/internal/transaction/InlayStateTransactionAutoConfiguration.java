@@ -45,7 +45,7 @@ public class InlayStateTransactionAutoConfiguration {
     @Bean
     @ConditionalOnMissingBean
     StateClient inlayStateClient(TransactionalClients clients) {
-        return clients.typed();
+        return clients.bean();
     }
 
     @Configuration(proxyBeanMethods = false)

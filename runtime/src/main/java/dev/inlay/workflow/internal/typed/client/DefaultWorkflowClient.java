@@ -79,16 +79,12 @@ public final class DefaultWorkflowClient implements WorkflowClient {
     private final TimeSource time;
 
     public DefaultWorkflowClient(
-            LazyWorkflows block,
-            Catalog catalog,
-            Executions executions,
-            Recorder recorder,
-            @Nullable WorkflowOutbox outbox) {
+            LazyWorkflows block, Catalog catalog, Executions executions, Recorder recorder, Deliveries deliveries) {
         this.block = block;
         this.catalog = catalog;
         this.executions = executions;
         this.recorder = recorder;
-        this.deliveries = new Deliveries(block, outbox);
+        this.deliveries = deliveries;
         this.signals = new SignalCheck(catalog);
         this.time = block.context().time();
     }
@@ -441,15 +437,19 @@ public final class DefaultWorkflowClient implements WorkflowClient {
         if (outbox == null) {
             throw CallerErrors.cannotJoinConnection();
         }
-        return new DefaultWorkflowClient(block, catalog, executions, recorder, outbox.withConnection(connection));
+        return new DefaultWorkflowClient(
+                block, catalog, executions, recorder, new Deliveries(block, outbox.withConnection(connection)));
     }
 
     @Override
     public WorkflowClient immediately() {
         WorkflowOutbox outbox = deliveries.outbox();
-        return outbox == null
-                ? this
-                : new DefaultWorkflowClient(block, catalog, executions, recorder, new BypassedOutbox(outbox));
+        return new DefaultWorkflowClient(
+                block,
+                catalog,
+                executions,
+                recorder,
+                new Deliveries(block, outbox == null ? null : new BypassedOutbox(outbox)));
     }
 
     @Override

@@ -5,6 +5,7 @@ import dev.inlay.internal.delivery.Backoff;
 import dev.inlay.message.RandomIds;
 import dev.inlay.protocol.internal.workflow.HistoryEvent;
 import dev.inlay.pubsub.PublishRequest;
+import dev.inlay.pubsub.internal.TurnMessages;
 import dev.inlay.time.TimeSource;
 import dev.inlay.workflow.StartOptions;
 import dev.inlay.workflow.WorkflowCallException;
@@ -16,17 +17,27 @@ import dev.inlay.workflow.internal.core.Refusal;
 import dev.inlay.workflow.internal.core.WithStart;
 import java.time.Duration;
 import java.util.Optional;
+import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import reactor.core.publisher.Mono;
+import reactor.util.context.ContextView;
 
-/** Sends starts and raised events to workflows: at once, or through an outbox. Thread-safe. */
-public record Deliveries(LazyWorkflows block, @Nullable WorkflowOutbox outbox) {
+/**
+ * Sends starts and raised events to workflows: at once, or through an outbox. Thread-safe.
+ *
+ * @param joinsTurn whether a call from an actor that is in no transaction is saved with the actor's state
+ */
+public record Deliveries(LazyWorkflows block, @Nullable WorkflowOutbox outbox, boolean joinsTurn) {
 
     /** How long a read waits for signals that are committed. It must also work for a workflow that takes none. */
     private static final Duration READ_DELAY = Duration.ofSeconds(5);
 
     private static final Backoff POLL = new Backoff(Duration.ofMillis(5), Duration.ofSeconds(1), 2);
+
+    public Deliveries(LazyWorkflows block, @Nullable WorkflowOutbox outbox) {
+        this(block, outbox, false);
+    }
 
     /** @param check comes first in a transaction, because after its commit the caller could not be told of a refusal */
     Mono<Void> send(String id, HistoryEvent event, Mono<Void> check) {
@@ -35,12 +46,25 @@ public record Deliveries(LazyWorkflows block, @Nullable WorkflowOutbox outbox) {
 
     /** @param ofSender a check that the receiver does not make, and that therefore also precedes a call outside a transaction */
     Mono<Void> send(String id, HistoryEvent event, Mono<Void> check, Mono<Void> ofSender) {
-        return isStored(() -> OutboxRows.of(id, event, false), check.then(ofSender))
+        return isStored(id, () -> OutboxRows.of(id, event, false), check.then(ofSender))
                 .flatMap(isStored -> isStored ? Mono.empty() : ofSender.then(sendAtOnce(id, event)));
     }
 
-    private Mono<Boolean> isStored(Supplier<PublishRequest> row, Mono<Void> check) {
-        return outbox == null ? Mono.just(false) : outbox.offer(row, check);
+    private Mono<Boolean> isStored(String id, Supplier<PublishRequest> row, Mono<Void> check) {
+        return Mono.deferContextual(subscriber -> {
+            Consumer<PublishRequest> turn = turnOf(subscriber);
+            Mono<Boolean> inTransaction = outbox == null ? Mono.just(false) : outbox.offer(row, check);
+            // What a turn sends must not overtake a start that a transaction has committed.
+            return turn == null
+                    ? inTransaction
+                    : inTransaction.flatMap(isStored -> isStored
+                            ? Mono.just(true)
+                            : awaitRelay(id).then(check).then(TurnMessages.offer(turn, row)));
+        });
+    }
+
+    private @Nullable Consumer<PublishRequest> turnOf(ContextView subscriber) {
+        return joinsTurn ? TurnMessages.of(subscriber) : null;
     }
 
     /** @param check as for {@link #send}. A start that only ensures an open run has none, because the present run can end before the commit */
@@ -48,7 +72,10 @@ public record Deliveries(LazyWorkflows block, @Nullable WorkflowOutbox outbox) {
         boolean ensuresRun = options.replacesEnded() && options.toleratesExisting();
         Mono<Void> remember = Mono.defer(
                 () -> ensuresRun && outbox != null ? outbox.rememberStart(id, start.toByteArray()) : Mono.empty());
-        return isStored(() -> OutboxRows.of(id, start, options.toleratesExisting()), ensuresRun ? Mono.empty() : check)
+        return isStored(
+                        id,
+                        () -> OutboxRows.of(id, start, options.toleratesExisting()),
+                        ensuresRun ? Mono.empty() : check)
                 .flatMap(isStored -> isStored ? remember : sendAtOnce(id, start))
                 .onErrorComplete(error -> options.toleratesExisting() && Refusal.of(error) == Refusal.EXISTS);
     }
@@ -100,18 +127,18 @@ public record Deliveries(LazyWorkflows block, @Nullable WorkflowOutbox outbox) {
 
     /** For a wait that finds no workflow because its caller has not yet committed the start. */
     <T> Mono<T> explainingUncommittedStart(Mono<T> wait) {
-        return outbox == null
-                ? wait
-                : outbox.isInTransaction()
-                        .flatMap(isInTransaction -> wait.onErrorMap(
-                                error -> isInTransaction
-                                        && error instanceof WorkflowCallException known
-                                        && known.reason() == Reason.NOT_FOUND,
-                                absent -> new WorkflowCallException(
-                                        Reason.NOT_FOUND,
-                                        absent.getMessage()
-                                                + ". If this transaction has started it, it begins only after the commit (cure: wait for the result outside the transaction)",
-                                        absent)));
+        return Mono.deferContextual(subscriber -> turnOf(subscriber) != null || outbox == null
+                        ? Mono.just(turnOf(subscriber) != null)
+                        : outbox.isInTransaction())
+                .flatMap(isUncommitted -> wait.onErrorMap(
+                        error -> isUncommitted
+                                && error instanceof WorkflowCallException known
+                                && known.reason() == Reason.NOT_FOUND,
+                        absent -> new WorkflowCallException(
+                                Reason.NOT_FOUND,
+                                absent.getMessage()
+                                        + ". If this transaction or call of an actor has started it, it begins only after the commit (cure: wait for the result outside the transaction or the actor)",
+                                absent)));
     }
 
     /** A raised event must not overtake one that is committed. */
@@ -137,21 +164,23 @@ public record Deliveries(LazyWorkflows block, @Nullable WorkflowOutbox outbox) {
         TimeSource time = block.context().time();
         return Mono.defer(() -> {
             long start = time.nanoTime();
-            return attempt.repeatWhenEmpty(
-                    tries -> tries.takeWhile(count -> time.since(start).compareTo(limit) < 0)
-                            .concatMap(count -> time.pause(POLL.after((int) Math.min(count + 1, 100)))));
+            return attempt.repeatWhenEmpty(tries -> tries.takeWhile(
+                            count -> time.since(start).compareTo(limit) < 0)
+                    .concatMap(count -> time.pause(POLL.after((int) Math.min(count + 1, 100)))));
         });
     }
 
     /** Fails with an {@link UndeliverableException} if another attempt would not help, so that the row blocks no later one. */
     public Mono<Void> relay(PublishRequest row) {
         String id = OutboxRows.idOf(row);
-        return Mono.fromCallable(() -> OutboxRows.eventOf(row)).flatMap(event -> deliver(id, event)
-                .onErrorComplete(error -> Refusal.of(error) == Refusal.EXISTS && OutboxRows.toleratesExisting(row))
-                .onErrorMap(
-                        Deliveries::isFinal,
-                        refusal -> new UndeliverableException("the " + describe(event) + " was refused: "
-                                + CallFailures.of(id, refusal).getMessage())));
+        return Mono.fromCallable(() -> OutboxRows.eventOf(row))
+                .flatMap(event -> deliver(id, event)
+                        .onErrorComplete(
+                                error -> Refusal.of(error) == Refusal.EXISTS && OutboxRows.toleratesExisting(row))
+                        .onErrorMap(
+                                Deliveries::isFinal,
+                                refusal -> new UndeliverableException("the " + describe(event) + " was refused: "
+                                        + CallFailures.of(id, refusal).getMessage())));
     }
 
     /** Any release can take a signal whose start has had its effect, so only the others wait for the end of an upgrade. */

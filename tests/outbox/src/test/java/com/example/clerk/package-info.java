@@ -1,0 +1,4 @@
+@NullUnmarked
+package com.example.clerk;
+
+import org.jspecify.annotations.NullUnmarked;

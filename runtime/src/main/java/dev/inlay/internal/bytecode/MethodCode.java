@@ -75,6 +75,9 @@ public final class MethodCode {
     private final NavigableMap<Integer, Op> ops = new TreeMap<>();
     private final List<TryRange> tryRanges = new ArrayList<>();
 
+    /** The targets of the jumps that go back, by the offsets of the jumps. */
+    private final NavigableMap<Integer, Integer> loopStarts = new TreeMap<>();
+
     MethodCode(String owner, MethodModel model) {
         method = new MethodRef(
                 owner, model.methodName().stringValue(), model.methodType().stringValue());
@@ -106,6 +109,9 @@ public final class MethodCode {
                                 instruction instanceof InvokeInstruction call ? MethodRef.of(call.method()) : null,
                                 instruction instanceof InvokeDynamicInstruction call ? Lambda.of(call) : null,
                                 jumpOf(instruction, code)));
+                if (instruction instanceof BranchInstruction branch && code.labelToBci(branch.target()) <= offset) {
+                    loopStarts.put(offset, code.labelToBci(branch.target()));
+                }
                 offset += instruction.sizeInBytes();
                 followsLabel = false;
             } else if (element instanceof LabelTarget) {
@@ -143,6 +149,11 @@ public final class MethodCode {
 
     public Collection<Op> ops() {
         return ops.values();
+    }
+
+    /** Whether a later jump leads back to this instruction, or to one before it. */
+    public boolean isInLoop(Op op) {
+        return loopStarts.tailMap(op.offset()).values().stream().anyMatch(start -> start <= op.offset());
     }
 
     /** From this offset to the end. */

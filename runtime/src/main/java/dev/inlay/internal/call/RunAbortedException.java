@@ -30,7 +30,8 @@ public final class RunAbortedException extends RuntimeException {
 
     public static RunAbortedException refusedCompletion() {
         return new RunAbortedException(
-                "its transaction has changed its role or become read-only, and may no longer complete the job", false);
+                "its transaction has changed its role or become read-only, which the completion of its job did not expect",
+                false);
     }
 
     public boolean isShutdown() {

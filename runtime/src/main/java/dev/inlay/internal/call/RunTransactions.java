@@ -23,6 +23,8 @@ public final class RunTransactions {
     private volatile boolean hasThrown;
     private volatile boolean isDiscarded;
 
+    private volatile boolean isWoven;
+
     /** One transaction. Its lock keeps the connection from returning to the pool while a cancellation is on its way. */
     public static final class Open {
 
@@ -109,11 +111,16 @@ public final class RunTransactions {
     /** @throws IllegalStateException if the method has returned normally, but has marked its transaction for a rollback */
     void checkNotDiscarded() {
         if (isDiscarded) {
-            throw new IllegalStateException(
-                    run.name() + " has returned, but its transaction was marked rollback-only, so none of its"
-                            + " changes are committed (cure: to end without changes, return before making them, or make them in a service with"
-                            + " a transaction of its own)");
+            throw discarded(run.name());
         }
+    }
+
+    /** The failure of a method that has returned normally, but has marked its transaction for a rollback. */
+    public static IllegalStateException discarded(String method) {
+        return new IllegalStateException(
+                method + " has returned, but its transaction was marked rollback-only, so none of its"
+                        + " changes are committed (cure: to end without changes, return before making them, or make them in a service with"
+                        + " a transaction of its own)");
     }
 
     /** The name of the run lacks the package, the classes around a nested one, and the suffix of a class with {@code @Configuration}. */
@@ -135,8 +142,16 @@ public final class RunTransactions {
         }
     }
 
+    /** No proxy will call {@link #methodSucceeded}, so the method has succeeded if its transaction commits without an exception. */
+    public void expectWovenTransaction() {
+        isWoven = true;
+    }
+
     /** @throws CancellationException if the transaction must not commit */
     public void checkCommit(Open transaction) {
+        if (isWoven && transaction.isOwn && !hasThrown) {
+            methodSucceeded();
+        }
         RunStop stop = run.stopOrder();
         if (stop != null && isVetoed(transaction, stop)) {
             // Spring does not announce the rollback that follows, and a cancellation must not hit it.

@@ -13,6 +13,7 @@ import dev.inlay.job.TaskOptions;
 import dev.inlay.pubsub.PublishClient;
 import dev.inlay.spring.test.TestEvents;
 import dev.inlay.spring.test.TestTasks;
+import dev.inlay.state.BlockingStateClient;
 import dev.inlay.test.AutoConfigureInlay;
 import dev.inlay.test.TestTime;
 import jakarta.persistence.Entity;
@@ -29,6 +30,7 @@ import org.springframework.beans.factory.annotation.Autowired;
 import org.springframework.boot.autoconfigure.SpringBootApplication;
 import org.springframework.context.annotation.Import;
 import org.springframework.jdbc.support.JdbcTransactionManager;
+import org.springframework.test.context.transaction.TestTransaction;
 import org.springframework.transaction.PlatformTransactionManager;
 import org.springframework.transaction.annotation.Propagation;
 import org.springframework.transaction.annotation.Transactional;
@@ -183,5 +185,19 @@ class NoteSliceTests {
 
         assertThat(entities.find(Note.class, "Buy bread")).isNull();
         assertThat(events.published("pubsub", "expired", String.class)).containsExactly("Buy bread");
+    }
+
+    @Test
+    @Transactional
+    void the_rollback_of_a_transactional_test_takes_back_its_state(@Autowired BlockingStateClient state) {
+        state.immediately().save("kept", 1);
+        state.save("kept", 2);
+        state.save("draft", 1);
+        assertThat(state.get("draft", Integer.class)).contains(1);
+
+        TestTransaction.end();
+
+        assertThat(state.get("kept", Integer.class)).contains(1);
+        assertThat(state.get("draft", Integer.class)).isEmpty();
     }
 }

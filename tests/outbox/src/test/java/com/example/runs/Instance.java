@@ -18,7 +18,9 @@ import java.time.ZoneOffset;
 import java.util.List;
 import org.springframework.boot.WebApplicationType;
 import org.springframework.boot.builder.SpringApplicationBuilder;
+import org.springframework.context.ApplicationContextInitializer;
 import org.springframework.context.ConfigurableApplicationContext;
+import org.springframework.context.support.GenericApplicationContext;
 import org.springframework.jdbc.core.JdbcTemplate;
 import org.springframework.orm.jpa.persistenceunit.PersistenceManagedTypes;
 
@@ -27,10 +29,10 @@ public record Instance(ConfigurableApplicationContext context) implements AutoCl
     public static final Duration LIMIT = Duration.ofSeconds(60);
 
     /** Of both generations of Spring Boot; it ignores names that do not exist. */
-    private static final String R2DBC = "org.springframework.boot.autoconfigure.r2dbc.R2dbcAutoConfiguration,"
+    public static final String R2DBC = "org.springframework.boot.autoconfigure.r2dbc.R2dbcAutoConfiguration,"
             + "org.springframework.boot.r2dbc.autoconfigure.R2dbcAutoConfiguration";
 
-    private static final String HIBERNATE =
+    public static final String HIBERNATE =
             "org.springframework.boot.autoconfigure.orm.jpa.HibernateJpaAutoConfiguration,"
                     + "org.springframework.boot.hibernate.autoconfigure.HibernateJpaAutoConfiguration";
 
@@ -44,10 +46,21 @@ public record Instance(ConfigurableApplicationContext context) implements AutoCl
     /** The pool outlives the instance. */
     public static Instance start(
             Class<?> application, Access access, HikariDataSource pool, Path home, String... properties) {
+        return start(application, access, pool, home, _ -> {}, properties);
+    }
+
+    /** @param beans registers further beans */
+    public static Instance start(
+            Class<?> application,
+            Access access,
+            HikariDataSource pool,
+            Path home,
+            ApplicationContextInitializer<GenericApplicationContext> beans,
+            String... properties) {
         return new Instance(new SpringApplicationBuilder(application, Notes.class)
                 .web(WebApplicationType.NONE)
                 .registerShutdownHook(false)
-                .initializers(starting -> {
+                .initializers(beans, starting -> {
                     starting.getBeanFactory().registerSingleton("dataSource", pool);
                     starting.getBeanFactory()
                             .registerSingleton("entities", PersistenceManagedTypes.of(Notes.Note.class.getName()));

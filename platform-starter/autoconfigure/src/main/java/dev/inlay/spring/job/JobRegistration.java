@@ -17,6 +17,7 @@ import dev.inlay.job.internal.run.JobRegistry;
 import dev.inlay.spring.InlayProperties;
 import dev.inlay.spring.JobProperties;
 import dev.inlay.spring.internal.call.BeanInvoker;
+import dev.inlay.spring.internal.call.DurableTransactions;
 import dev.inlay.spring.internal.job.DurableScheduling;
 import dev.inlay.spring.method.InvalidMethodException;
 import dev.inlay.time.TimeSource;
@@ -219,6 +220,9 @@ final class JobRegistration {
         if (!isScheduled && (method.method().method().getModifiers() & (Modifier.PRIVATE | Modifier.STATIC)) != 0) {
             throw method.invalid("is private or static, so it cannot be enqueued (cure: remove that modifier)");
         }
+        beans.getBeanProvider(DurableTransactions.class)
+                .ifAvailable(
+                        each -> each.check(method.beanClass(), method.method().method(), isSelected(names)));
         JobPolicy policy = policyOfDurable(method, expressions);
         TaskArguments arguments = TaskArguments.of(method, checkedJson.get());
         ScheduledMethod scheduled = isScheduled

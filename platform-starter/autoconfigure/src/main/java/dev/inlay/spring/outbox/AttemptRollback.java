@@ -11,6 +11,7 @@ import dev.inlay.pubsub.Topic;
 import java.lang.annotation.Annotation;
 import java.lang.reflect.Method;
 import java.util.List;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 import org.springframework.aop.support.AopUtils;
 import org.springframework.core.annotation.AnnotatedElementUtils;
@@ -52,12 +53,21 @@ record AttemptRollback(TransactionAttributeSource declared) implements Transacti
         return attribute == null
                 ? null
                 : new DelegatingTransactionAttribute(attribute) {
+                    /** The name that Spring would choose, in an object of its own: see {@link ReactiveInboxRecord}. */
+                    private final String name = new String(Objects.requireNonNullElseGet(
+                            attribute.getName(), () -> ClassUtils.getQualifiedMethodName(method, targetClass)));
+
+                    @Override
+                    public String getName() {
+                        return name;
+                    }
+
                     @Override
                     public boolean rollbackOn(Throwable failure) {
                         if (failsAttempt(method, targetClass, failure) || attribute.rollbackOn(failure)) {
                             return true;
                         }
-                        protectInbox(attribute, failure);
+                        protectInbox(attribute, name, failure);
                         return false;
                     }
                 };
@@ -72,8 +82,7 @@ record AttemptRollback(TransactionAttributeSource declared) implements Transacti
             return false;
         }
         Method called = AopUtils.getMostSpecificMethod(method, targetClass);
-        if (hasAny(called, OF_ROUTES)
-                || (targetClass != null && AnnotatedElementUtils.hasAnnotation(targetClass, Actor.class))) {
+        if (isRoute(called) || (targetClass != null && AnnotatedElementUtils.hasAnnotation(targetClass, Actor.class))) {
             return true;
         }
         // A direct call keeps the rules of the method. But no thread shows who has subscribed to a reactive method.
@@ -84,19 +93,30 @@ record AttemptRollback(TransactionAttributeSource declared) implements Transacti
      * Keeps a service from committing its record in the inbox after a checked exception, because the next delivery would skip the event.
      * The commit fails with an unchecked exception, since a caller that catches the checked one relies on that commit.
      */
-    private static void protectInbox(TransactionAttribute attribute, Throwable failure) {
-        ThreadTransaction transaction = ThreadTransaction.current();
-        if (transaction != null
-                && transaction.hasInboxRecord()
-                && !(attribute instanceof RuleBasedTransactionAttribute rules
-                        && rules.getRollbackRules().stream().anyMatch(rule -> rule.getDepth(failure) >= 0))
-                && TransactionAspectSupport.currentTransactionStatus().isNewTransaction()) {
-            transaction.refuseCommit(new IllegalStateException(
-                    "the transaction is rolled back, because it has recorded an event in the inbox and has ended with "
-                            + failure
-                            + " (cure: list that exception in rollbackFor; or in noRollbackFor, if the event counts as handled)",
-                    failure));
+    private static void protectInbox(TransactionAttribute attribute, String name, Throwable failure) {
+        if (attribute instanceof RuleBasedTransactionAttribute rules
+                && rules.getRollbackRules().stream().anyMatch(rule -> rule.getDepth(failure) >= 0)) {
+            return;
         }
+        if (ReactiveInboxRecord.of(name) instanceof ReactiveInboxRecord record) {
+            record.refuseCommit(refusal(failure));
+        } else if (ThreadTransaction.current() instanceof ThreadTransaction transaction
+                && transaction.hasInboxRecord()
+                && TransactionAspectSupport.currentTransactionStatus().isNewTransaction()) {
+            transaction.refuseCommit(refusal(failure));
+        }
+    }
+
+    private static IllegalStateException refusal(Throwable failure) {
+        return new IllegalStateException(
+                "the transaction is rolled back, because it has recorded an event in the inbox and has ended with "
+                        + failure
+                        + " (cure: list that exception in rollbackFor; or in noRollbackFor, if the event counts as handled)",
+                failure);
+    }
+
+    static boolean isRoute(Method method) {
+        return hasAny(method, OF_ROUTES);
     }
 
     private static boolean hasAny(Method method, List<Class<? extends Annotation>> annotations) {

@@ -36,6 +36,18 @@ class InlayWorkflowTransactionAutoConfiguration {
     }
 
     @Bean
+    DurableTransactionCheck inlayDurableTransactionCheck(ConfigurableListableBeanFactory beans) {
+        return new DurableTransactionCheck(beans);
+    }
+
+    @Bean
+    @ConditionalOnBean(Outbox.class)
+    OutboxTableCheck inlayOutboxTableCheck(
+            ConfigurableListableBeanFactory beans, OutboxLifecycle lifecycle, InlayProperties properties) {
+        return new OutboxTableCheck(beans, lifecycle, properties.isolated());
+    }
+
+    @Bean
     @Lazy
     ConnectionShares inlayConnectionShares(ConfigurableListableBeanFactory beans, InlayProperties properties) {
         return new TransactionAdmission(beans, properties.background().connections());

@@ -5,7 +5,9 @@ import dev.inlay.internal.sql.SqlProduct;
 import dev.inlay.job.internal.TaskTable;
 import dev.inlay.spring.internal.sql.JdbcSql;
 import java.sql.Connection;
+import java.util.Objects;
 import org.springframework.jdbc.core.JdbcTemplate;
+import org.springframework.transaction.support.TransactionSynchronizationManager;
 import reactor.core.publisher.Mono;
 
 /** The transaction is that of the thread. */
@@ -34,5 +36,12 @@ class JdbcCaller implements TaskTable.Caller {
     @Override
     public <T> Mono<T> await(Mono<T> work) {
         return SideCalls.onCallerThread(work, "a change of jobs");
+    }
+
+    @Override
+    public boolean isSerializable() {
+        return Objects.equals(
+                TransactionSynchronizationManager.getCurrentTransactionIsolationLevel(),
+                Connection.TRANSACTION_SERIALIZABLE);
     }
 }

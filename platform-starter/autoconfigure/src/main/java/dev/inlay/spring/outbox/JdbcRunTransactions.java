@@ -5,10 +5,8 @@ import dev.inlay.time.BlockingCalls;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.Objects;
-import java.util.Set;
 import javax.sql.DataSource;
 import org.jspecify.annotations.Nullable;
-import org.springframework.dao.DataAccessException;
 import org.springframework.jdbc.UncategorizedSQLException;
 import org.springframework.jdbc.core.JdbcTemplate;
 import org.springframework.jdbc.datasource.ConnectionHolder;
@@ -25,9 +23,6 @@ final class JdbcRunTransactions {
             ClassUtils.isPresent("org.postgresql.core.BaseConnection", null)
                     ? ClassUtils.resolveClassName("org.postgresql.core.BaseConnection", null)
                     : null;
-
-    /** MySQL's codes for a missing right on a table or a column, and for a read-only transaction. They undo only the statement. */
-    private static final Set<Integer> REFUSED = Set.of(1142, 1143, 1792);
 
     private final DataSource source;
     private final @Nullable Object entityManagerFactory;
@@ -54,32 +49,25 @@ final class JdbcRunTransactions {
                 : null;
     }
 
-    /** See {@link TriggerClaim#completeIn}. At the level serializable, the results of different jobs could conflict. */
+    /** See {@link TriggerClaim#completeIn}.  */
     @Nullable Runnable complete(TriggerClaim claim, TransactionExecution transaction) {
-        boolean isSerializable = Objects.equals(
-                TransactionSynchronizationManager.getCurrentTransactionIsolationLevel(),
-                Connection.TRANSACTION_SERIALIZABLE);
-        if (isSerializable
-                || claim == TriggerClaim.PERMANENT
-                || !TransactionSynchronizationManager.hasResource(source)) {
+        if (claim == TriggerClaim.PERMANENT || !TransactionSynchronizationManager.hasResource(source)) {
             return null;
         }
         if (flushesAtCommit() && transaction instanceof TransactionStatus status) {
             // Otherwise the row of the job would be locked during the whole flush.
             status.flush();
         }
-        try {
-            return BlockingCalls.await(claim.completeIn(caller), "a commit", "R2DBC");
-        } catch (DataAccessException e) {
-            if (e.getCause() instanceof SQLException cause && REFUSED.contains(cause.getErrorCode())) {
-                return null;
-            }
-            throw e;
-        }
+        return BlockingCalls.await(claim.completeIn(caller), "a commit", "R2DBC");
     }
 
     /** PostgreSQL turns the commit of an aborted transaction into a rollback, without an error. Asking the driver costs no round trip. */
     void checkNotAborted(String method) {
+        if (ThreadTransaction.current() instanceof ThreadTransaction current && current.hasDeadlock()) {
+            throw new IllegalStateException(
+                    method + " has returned, but none of its changes are committed: it has caught a deadlock,"
+                            + " after which MySQL rolls the transaction back (cure: let the exception pass)");
+        }
         if (POSTGRES_CONNECTION == null
                 || !(TransactionSynchronizationManager.getResource(source) instanceof ConnectionHolder holder)) {
             return;

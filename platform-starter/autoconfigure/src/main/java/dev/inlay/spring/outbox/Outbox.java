@@ -93,7 +93,7 @@ public final class Outbox implements DatabaseService {
     private Mono<Void> publish(PublishRequest event) {
         return ofTransaction()
                 .map(relay -> events.prepare(event).flatMap(relay::store))
-                .defaultIfEmpty(NoOutbox.UNKNOWN_DATABASE.publish(event, events, broker))
+                .switchIfEmpty(Mono.fromSupplier(() -> NoOutbox.UNKNOWN_DATABASE.publish(event, events, broker)))
                 .flatMap(publication -> publication);
     }
 
@@ -110,10 +110,12 @@ public final class Outbox implements DatabaseService {
                         .flatMap(relay -> relay.prepareEarlyUse()
                                 .then(Mono.defer(() -> relay.store(JobChangeGroups.orderedByJob(change.get()))))
                                 .thenReturn(true))
-                        .switchIfEmpty(
-                                NoOutbox.UNKNOWN_DATABASE.offer(topic, change).filter(isInTurn -> isInTurn))
-                        .switchIfEmpty(Mono.defer(() -> offerWithoutTransaction(
-                                topic, Mono.fromSupplier(change).flatMap(read::thenReturn))));
+                        .switchIfEmpty(Mono.defer(() -> NoOutbox.UNKNOWN_DATABASE
+                                .offer(topic, change)
+                                .flatMap(isInTurn -> isInTurn
+                                        ? Mono.just(true)
+                                        : offerWithoutTransaction(
+                                                topic, Mono.fromSupplier(change).flatMap(read::thenReturn)))));
             }
 
             @Override
@@ -134,6 +136,13 @@ public final class Outbox implements DatabaseService {
         return Flux.fromIterable(relays)
                 .concatMap(relay -> relay.appendBehindSameJob(topic, change, holdsConnection))
                 .any(isStored -> isStored);
+    }
+
+    /** Empty unless the primary database lacks the table. */
+    Stream<MissingTableException> missingTable() {
+        return relays.stream()
+                .filter(relay -> relay.database().isPrimary())
+                .flatMap(relay -> Stream.ofNullable(relay.missingTable()));
     }
 
     OutboxRelay relayOf(SqlDatabase database) {
@@ -163,7 +172,7 @@ public final class Outbox implements DatabaseService {
                                         : check)
                                 .then(Mono.defer(() -> relay.store(event.get())))
                                 .thenReturn(true))
-                        .switchIfEmpty(NoOutbox.UNKNOWN_DATABASE.offer(event, check));
+                        .switchIfEmpty(Mono.defer(() -> NoOutbox.UNKNOWN_DATABASE.offer(event, check)));
             }
 
             @Override

@@ -60,6 +60,7 @@ final class OutboxRelay {
     private volatile List<OutboxTable.Group> groups = List.of();
     private volatile TableState state = TableState.UNKNOWN;
     private volatile boolean isChecked;
+    private volatile @Nullable MissingTableException missing;
     private volatile @Nullable String leaseProblem;
     private volatile @Nullable String countProblem;
     private @Nullable String reported;
@@ -107,6 +108,11 @@ final class OutboxRelay {
 
     OutboxRoute route() {
         return route;
+    }
+
+    /** Null unless the table is missing, and can be created. */
+    @Nullable MissingTableException missingTable() {
+        return isTableMissing() ? missing : null;
     }
 
     boolean isTableMissing() {
@@ -326,6 +332,7 @@ final class OutboxRelay {
         boolean isUnsupported = error instanceof UnsupportedDatabaseException;
         // If only the table of the lease is missing, events can be stored, and wait for it.
         if (state == TableState.UNKNOWN && (isUnsupported || error instanceof MissingTableException)) {
+            missing = error instanceof MissingTableException absent ? absent : null;
             state = TableState.MISSING;
         }
         if (isUnsupported && database.isPrimary()) {

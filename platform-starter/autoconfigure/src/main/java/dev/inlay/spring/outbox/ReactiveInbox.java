@@ -46,7 +46,7 @@ public final class ReactiveInbox {
      * @throws IllegalStateException if there is no transaction
      */
     public Mono<Boolean> firstTime(CloudEvent<?> event) {
-        return InboxTable.add(event, tables);
+        return noted(InboxTable.add(event, tables));
     }
 
     /**
@@ -58,6 +58,10 @@ public final class ReactiveInbox {
      * @throws IllegalStateException if there is no transaction
      */
     public Mono<Boolean> firstTime(String id) {
-        return InboxTable.add(id, tables);
+        return noted(InboxTable.add(id, tables));
+    }
+
+    private static Mono<Boolean> noted(Mono<Boolean> question) {
+        return question.delayUntil(isNew -> isNew ? ReactiveInboxRecord.note() : Mono.empty());
     }
 }

@@ -17,12 +17,19 @@ import org.springframework.transaction.TransactionExecution;
 import org.springframework.transaction.TransactionExecutionListener;
 import org.springframework.transaction.interceptor.TransactionAspectSupport;
 import org.springframework.transaction.support.AbstractPlatformTransactionManager;
+import org.springframework.util.ClassUtils;
 
 /** Shows a {@link SupervisedRun} the transactions that begin anywhere below its method, and asks it before each commit. */
-record RunTransactionListener(@Nullable JdbcRunTransactions jdbc) implements TransactionExecutionListener {
+record RunTransactionListener(@Nullable JdbcRunTransactions jdbc, RouteTransactions routes)
+        implements TransactionExecutionListener {
 
     /** Adds a listener to each transaction manager, also to a lazy one, and {@link AttemptRollback} to each transaction advice. */
     static final class Installer implements BeanPostProcessor, PriorityOrdered {
+
+        private static final boolean HAS_HIKARI =
+                ClassUtils.isPresent("com.zaxxer.hikari.HikariDataSource", Installer.class.getClassLoader());
+
+        private final RouteTransactions routes = new RouteTransactions();
 
         @Override
         public Object postProcessAfterInitialization(Object bean, String name) {
@@ -33,9 +40,14 @@ record RunTransactionListener(@Nullable JdbcRunTransactions jdbc) implements Tra
                                 ConnectionPools.dataSourceOf(manager) instanceof DataSource source
                                         ? new JdbcRunTransactions(
                                                 source, ConnectionPools.property(manager, "entityManagerFactory"))
-                                        : null));
+                                        : null,
+                                routes));
             } else if (bean instanceof TransactionAspectSupport advice) {
                 AttemptRollback.addTo(advice);
+            } else if (bean instanceof DataSource && HAS_HIKARI) {
+                DeadlockWatch.addTo(bean);
+            } else {
+                routes.addRoutesOf(bean);
             }
             return bean;
         }
@@ -70,6 +82,9 @@ record RunTransactionListener(@Nullable JdbcRunTransactions jdbc) implements Tra
     public void beforeCommit(TransactionExecution transaction) {
         RunTransactions.Open open = find(transaction);
         if (open == null) {
+            if (jdbc != null && routes.has(transaction)) {
+                jdbc.checkNotAborted(transaction.getTransactionName());
+            }
             return;
         }
         SupervisedRun run = Objects.requireNonNull(SupervisedRun.current());
@@ -117,6 +132,9 @@ record RunTransactionListener(@Nullable JdbcRunTransactions jdbc) implements Tra
     @Override
     public void afterRollback(TransactionExecution transaction, @Nullable Throwable failure) {
         ended(transaction, false);
+        if (failure == null) {
+            routes.afterRollback(transaction);
+        }
     }
 
     private static RunTransactions.@Nullable Open find(TransactionExecution transaction) {

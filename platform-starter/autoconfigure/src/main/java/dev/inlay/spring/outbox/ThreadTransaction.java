@@ -31,6 +31,7 @@ final class ThreadTransaction implements TransactionSynchronization, PriorityOrd
     private boolean isCompleting;
     private boolean isCommitted;
     private boolean hasInboxRecord;
+    private boolean hasDeadlock;
     private @Nullable RuntimeException refusal;
 
     private ThreadTransaction(
@@ -107,6 +108,15 @@ final class ThreadTransaction implements TransactionSynchronization, PriorityOrd
 
     boolean hasInboxRecord() {
         return hasInboxRecord;
+    }
+
+    void noteDeadlock() {
+        hasDeadlock = true;
+    }
+
+    /** Whether MySQL has rolled it back. */
+    boolean hasDeadlock() {
+        return hasDeadlock;
     }
 
     void refuseCommit(RuntimeException reason) {

@@ -260,6 +260,11 @@ public final class ClusterJobScheduler extends StoreJobScheduler implements Task
     }
 
     @Override
+    public Mono<Void> checkRights(TaskTable.Caller caller) {
+        return caller.await(call(Mono::just)).ofType(SqlJobStore.class).flatMap(jobs -> jobs.checkRights(caller));
+    }
+
+    @Override
     public Mono<Runnable> insert(TaskTable.Caller caller, List<Job> tasks) {
         return Mono.justOrEmpty(opened)
                 .switchIfEmpty(Mono.defer(() -> caller.await(call(Mono::just))))

@@ -60,7 +60,7 @@ public class SqlJobStore implements JobStore {
     private final QueuedFailedTriggers failed;
     private final StagedTasks staged;
     private final TaskInserts inserts;
-    private final TableAccess results;
+    private final TransactionResults results;
     private final QueueFloors floors = new QueueFloors();
     private final QueueSurvey survey;
 
@@ -106,7 +106,7 @@ public class SqlJobStore implements JobStore {
                 new SqlDocuments(scope, scope.dialect(), writes, reads));
         TableAccess access = new TableAccess(scope, reads);
         this.inserts = new TaskInserts(scope, access, staged, floors);
-        this.results = access.forResults();
+        this.results = new TransactionResults(scope, reads, access);
     }
 
     /** Only for a shared database. */
@@ -159,13 +159,16 @@ public class SqlJobStore implements JobStore {
 
     @Override
     public Mono<Boolean> finishIn(TaskTable.Caller transaction, long run, Trigger trigger, @Nullable NextAttempt next) {
-        return results.withName(transaction, table -> {
-                    Update finish = claims.finishIn(table, QueueNames.CLAIMED + run, trigger, next);
-                    return transaction
-                            .statements()
-                            .update(finish.sql(), finish.parameters().get());
-                })
+        return results.record(
+                        transaction,
+                        trigger.key(),
+                        table -> claims.finishIn(table, QueueNames.CLAIMED + run, trigger, next))
                 .map(changed -> changed > 0);
+    }
+
+    /** See {@link TaskTable#checkRights}. */
+    public Mono<Void> checkRights(TaskTable.Caller caller) {
+        return results.checkRights(caller);
     }
 
     @Override
@@ -327,9 +330,10 @@ public class SqlJobStore implements JobStore {
         return survey.poll()
                 .doOnNext(staged::recover)
                 .map(ClaimStatements::parkedTargets)
-                .zipWhen(found -> reads.read(keys::targets), (found, ofKeys) -> Stream.concat(
-                                found.stream(), ofKeys.stream())
-                        .toList());
+                .zipWhen(
+                        found -> reads.read(keys::targets),
+                        (found, ofKeys) ->
+                                Stream.concat(found.stream(), ofKeys.stream()).toList());
     }
 
     @Override
@@ -371,9 +375,12 @@ public class SqlJobStore implements JobStore {
 
     @Override
     public Mono<Void> keep(Trigger trigger, Any data, Instant now, String report) {
-        return FailedJobs.keep(this, trigger, report, kept -> writes.update(
-                        failedRows.insert(kept, data, now), data.getSerializedSize())
-                .map(inserted -> inserted > 0));
+        return FailedJobs.keep(
+                this,
+                trigger,
+                report,
+                kept -> writes.update(failedRows.insert(kept, data, now), data.getSerializedSize())
+                        .map(inserted -> inserted > 0));
     }
 
     @Override

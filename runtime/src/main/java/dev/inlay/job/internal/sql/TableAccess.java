@@ -9,6 +9,7 @@ import dev.inlay.job.internal.TaskTable;
 import java.sql.SQLException;
 import java.util.Collections;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.WeakHashMap;
 import java.util.concurrent.atomic.AtomicReference;
@@ -26,8 +27,7 @@ final class TableAccess {
             select c.oid::bigint, d.oid::bigint, format('%I.%I', n.nspname, c.relname),
               extract(epoch from pg_postmaster_start_time())::text
             from pg_class c join pg_namespace n on n.oid = c.relnamespace, pg_database d
-            where d.datname = current_database() and has_schema_privilege(n.oid, 'usage')
-              and has_table_privilege(c.oid, 'insert') and c.oid =""";
+            where d.datname = current_database() and c.oid =""";
 
     /**
      * The tables have no ids, and the user of the same database is taken to have the rights on them. The query has no {@code from}, with which
@@ -36,11 +36,12 @@ final class TableAccess {
     private static final String IN_MYSQL =
             "select 0, 0, coalesce(concat('`', replace(database(), '`', '``'), '`.', ?), ''), " + MySqlProbes.PROCESS;
 
-    /** At the level serializable, the results of different jobs would conflict, because the planner may scan the table. */
-    private static final String FOR_RESULTS =
-            " and has_table_privilege(c.oid, 'select') and has_table_privilege(c.oid, 'update')"
-                    + " and has_table_privilege(c.oid, 'delete') and current_setting('transaction_isolation') <> 'serializable'"
-                    + " and current_setting('transaction_read_only') = 'off'";
+    private static final String FOR_INSERTS =
+            " and has_schema_privilege(n.oid, 'usage') and has_table_privilege(c.oid, 'insert')";
+
+    private static final String FOR_RESULTS = " and " + mayRecordResults("current_user")
+            + " and current_setting('transaction_isolation') <> 'serializable'"
+            + " and current_setting('transaction_read_only') = 'off'";
 
     private final JobScope scope;
     private final String condition;
@@ -63,7 +64,7 @@ final class TableAccess {
 
     TableAccess(JobScope scope, JobReader reads) {
         this.scope = scope;
-        this.condition = "";
+        this.condition = FOR_INSERTS;
         this.known = new AtomicReference<>();
         String query = scope.product() == SqlProduct.MYSQL ? IN_MYSQL : IN_POSTGRES + " to_regclass(?)";
         this.own = reads.<Place>read(session -> session.queryFirst(query, Place::of, scope.jobs()));
@@ -76,7 +77,24 @@ final class TableAccess {
         this.own = other.own;
     }
 
-    /** The same for transactions that change and delete jobs, instead of inserting them. */
+    /** The condition that a user of PostgreSQL may change and delete the rows of the table {@code c} of {@code pg_class}. */
+    static String mayRecordResults(String user) {
+        return ("has_schema_privilege(%1$s, c.relnamespace, 'usage') and has_table_privilege(%1$s, c.oid, 'select')"
+                        + " and has_table_privilege(%1$s, c.oid, 'update') and has_table_privilege(%1$s, c.oid, 'delete')")
+                .formatted(user);
+    }
+
+    /** The same for each connection to the database of the table, whatever it may do there. */
+    TableAccess withAnyRights() {
+        return new TableAccess(this, "");
+    }
+
+    /** The id of the table in PostgreSQL, once a connection has had a name for it. */
+    long tableId() {
+        return Objects.requireNonNull(known.get()).table();
+    }
+
+    /** The same for transactions that can change and delete jobs with a plain statement, instead of inserting them. */
     TableAccess forResults() {
         return new TableAccess(this, FOR_RESULTS);
     }
@@ -113,7 +131,7 @@ final class TableAccess {
                 && ("42501".equals(cause.getSQLState()) || "25006".equals(cause.getSQLState()));
     }
 
-    /** A refusal may be due to the role or the isolation of one transaction. It must not let the later jobs of its connection commit twice. */
+    /** A refusal may be due to the role or the isolation of one transaction.  The later transactions of its connection are asked again. */
     private void remember(Object connection, Optional<String> name) {
         if (name.isPresent() || !condition.equals(FOR_RESULTS)) {
             names.put(connection, name);

@@ -43,8 +43,9 @@ record Case(Kind kind, Returns returns, Cause cause, Place place) {
 
     static List<Case> allFor(Cause cause) {
         return Stream.of(Kind.values())
-                .flatMap(kind -> Stream.of(Returns.values()).flatMap(returns -> Stream.of(Place.values())
-                        .map(place -> new Case(kind, returns, cause, place))))
+                .flatMap(kind -> Stream.of(Returns.values())
+                        .flatMap(returns ->
+                                Stream.of(Place.values()).map(place -> new Case(kind, returns, cause, place))))
                 .filter(each -> each.whyImpossible() == null)
                 .toList();
     }
@@ -60,6 +61,10 @@ record Case(Kind kind, Returns returns, Cause cause, Place place) {
             return "an activity with a plain future is refused at the start";
         } else if (kind == Kind.ACTIVITY && place == Place.METHOD && returns == Returns.STAGE) {
             return "a transactional activity with a future is refused at the start";
+        } else if ((kind == Kind.TASK || kind == Kind.SCHEDULED)
+                && place == Place.METHOD
+                && (returns == Returns.STAGE || returns == Returns.FUTURE)) {
+            return "a durable transactional method with a future is refused at the start";
         } else if (kind == Kind.ACTOR && returns == Returns.ASYNC) {
             return "the call of an actor is no background work, so it has ended when the executor has the task";
         } else if (returns == Returns.STAGE && place == Place.NONE && !hasAttempts()) {

@@ -14,13 +14,12 @@ final class ScheduledMethods {
     private ScheduledMethods() {}
 
     static String jobOf(Case row) {
-        Class<?> bean =
-                switch (row.place()) {
-                    case NONE -> Without.class;
-                    case METHOD -> OnMethod.class;
-                    case SERVICE -> InService.class;
-                    case NESTED -> InNested.class;
-                };
+        Class<?> bean = switch (row.place()) {
+            case NONE -> Without.class;
+            case METHOD -> OnMethod.class;
+            case SERVICE -> InService.class;
+            case NESTED -> InNested.class;
+        };
         return bean.getSimpleName() + "." + row.method();
     }
 
@@ -95,20 +94,6 @@ final class ScheduledMethods {
         @Transactional
         public void asyncTransactional() {
             behaviour.plain(Probe.scheduled(Case.Returns.ASYNC, Case.Place.METHOD));
-        }
-
-        @Durable(attempts = 2, backoff = "10ms", timeout = "${timeout}")
-        @Scheduled(cron = "${in-half-a-year}")
-        @Transactional
-        public CompletableFuture<Void> stageTransactional() {
-            return behaviour.stage(Probe.scheduled(Case.Returns.STAGE, Case.Place.METHOD));
-        }
-
-        @Durable(attempts = 2, backoff = "10ms", timeout = "${timeout}")
-        @Scheduled(cron = "${in-half-a-year}")
-        @Transactional
-        public Future<Void> futureTransactional() {
-            return behaviour.future(Probe.scheduled(Case.Returns.FUTURE, Case.Place.METHOD));
         }
     }
 }

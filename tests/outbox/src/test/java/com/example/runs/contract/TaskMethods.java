@@ -51,16 +51,4 @@ public class TaskMethods {
     public void asyncTransactional(String id) {
         behaviour.plain(id);
     }
-
-    @Durable(attempts = 2, backoff = "10ms", timeout = "${timeout}")
-    @Transactional
-    public CompletableFuture<Void> stageTransactional(String id) {
-        return behaviour.stage(id);
-    }
-
-    @Durable(attempts = 2, backoff = "10ms", timeout = "${timeout}")
-    @Transactional
-    public Future<Void> futureTransactional(String id) {
-        return behaviour.future(id);
-    }
 }

@@ -8,8 +8,6 @@ import org.springframework.scheduling.annotation.Async;
 import org.springframework.scheduling.annotation.Scheduled;
 import org.springframework.transaction.annotation.Isolation;
 import org.springframework.transaction.annotation.Transactional;
-import org.springframework.transaction.support.TransactionSynchronization;
-import org.springframework.transaction.support.TransactionSynchronizationManager;
 
 /** Job methods that run a {@link Script}. */
 public class Chores {
@@ -80,6 +78,7 @@ public class Chores {
     }
 
     @Durable(attempts = 2, backoff = "10ms")
+    @Async
     @Transactional
     public CompletableFuture<Void> completeFuture(String id) throws Exception {
         Script.run(id);
@@ -87,17 +86,11 @@ public class Chores {
     }
 
     @Durable(attempts = 2, backoff = "10ms")
+    @Async
     @Transactional
     public CompletableFuture<Void> openFuture(String id) throws Exception {
         Script.run(id);
-        CompletableFuture<Void> rest = new CompletableFuture<>();
-        TransactionSynchronizationManager.registerSynchronization(new TransactionSynchronization() {
-            @Override
-            public void afterCommit() {
-                rest.complete(null);
-            }
-        });
-        return rest;
+        return new CompletableFuture<>();
     }
 
     @Durable(attempts = 2, backoff = "10ms")
@@ -131,5 +124,30 @@ public class Chores {
     @Transactional(isolation = Isolation.REPEATABLE_READ)
     public void balance() throws Exception {
         Script.run("balance");
+    }
+
+    @Durable(attempts = 2, backoff = "10ms")
+    @Transactional
+    public void logged(String id) throws Exception {
+        Script.run(id);
+    }
+
+    @Durable(attempts = 2, backoff = "10ms")
+    @Transactional
+    public void inLoop(String id) throws Exception {
+        Script.run(id);
+    }
+
+    @Durable(attempts = 2, backoff = "10ms")
+    @Transactional
+    public void inLambda(String id) throws Exception {
+        Script.run(id);
+    }
+
+    /** Any conflict with another task shows as a failure. */
+    @Durable(attempts = 1)
+    @Transactional(isolation = Isolation.SERIALIZABLE)
+    public void serializableOnce(String id) throws Exception {
+        Script.run(id);
     }
 }

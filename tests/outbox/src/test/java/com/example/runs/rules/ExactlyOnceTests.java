@@ -3,11 +3,15 @@ package com.example.runs.rules;
 import static com.example.runs.Instance.eventually;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
 
 import com.example.runs.Access;
 import com.example.runs.Instance;
 import com.example.runs.Postgres;
+import com.example.runs.Server;
+import com.example.runs.bare.Bare;
 import com.zaxxer.hikari.HikariDataSource;
+import dev.inlay.job.Durable;
 import dev.inlay.job.JobClient;
 import dev.inlay.job.JobContext;
 import dev.inlay.job.JobOptions;
@@ -18,7 +22,12 @@ import jakarta.persistence.EntityManagerFactory;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CyclicBarrier;
+import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import javax.sql.DataSource;
 import org.hibernate.FlushMode;
@@ -29,14 +38,20 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.springframework.boot.test.system.CapturedOutput;
 import org.springframework.boot.test.system.OutputCaptureExtension;
+import org.springframework.context.annotation.Import;
 import org.springframework.dao.DataAccessException;
 import org.springframework.jdbc.core.JdbcTemplate;
 import org.springframework.jdbc.datasource.ConnectionHolder;
 import org.springframework.jdbc.datasource.DriverManagerDataSource;
+import org.springframework.jdbc.support.JdbcTransactionManager;
 import org.springframework.orm.jpa.EntityManagerFactoryUtils;
+import org.springframework.transaction.TransactionExecution;
+import org.springframework.transaction.TransactionExecutionListener;
+import org.springframework.transaction.annotation.Transactional;
 import org.springframework.transaction.support.TransactionSynchronizationManager;
 
 /** Which methods complete their job in their own transaction. */
@@ -128,13 +143,93 @@ class ExactlyOnceTests {
     }
 
     @Test
-    void aSerializableTransactionCommitsAtLeastOnce() {
-        assertThat(failingAfterCommit().complete(app, Chores::serializable)).containsExactly(1, 2);
+    void aSerializableTransactionKeepsTheGuarantee() {
+        assertThat(failingAfterCommit().complete(app, Chores::serializable)).containsExactly(1);
+    }
+
+    /** Each task inserts into the table of jobs after all have begun, and commits after all have deleted their rows. */
+    @Test
+    void serializableTasksDoNotConflictInTheTableOfJobs(@TempDir Path home) {
+        try (HikariDataSource own = Instance.pool(Postgres.newDatabase(), 10);
+                Instance other = Studio.start(Access.JDBC, own, home)) {
+            Script.of((id, run) -> {}).complete(other, Chores::plain);
+            // The planner prefers a scan of a table that it knows to be small.
+            other.bean(JdbcTemplate.class).execute("VACUUM ANALYZE");
+            CyclicBarrier all = new CyclicBarrier(3);
+            Runnable meet = () -> assertDoesNotThrow(() -> all.await(Instance.LIMIT.toSeconds(), TimeUnit.SECONDS));
+            other.bean(JdbcTransactionManager.class).addListener(new TransactionExecutionListener() {
+                @Override
+                public void beforeCommit(TransactionExecution transaction) {
+                    if (transaction.getTransactionName().endsWith("serializableOnce")) {
+                        meet.run();
+                    }
+                }
+            });
+            Map<Script, String> tasks = new HashMap<>();
+            for (int i = 0; i < all.getParties(); i++) {
+                Script script = Script.of((id, run) -> {
+                    other.notes().add(id, run);
+                    meet.run();
+                    other.jobs()
+                            .enqueue(Chores.class, chores -> chores.plain(id), TaskOptions.after(Duration.ofDays(1)));
+                });
+                tasks.put(script, script.enqueue(other, Chores::serializableOnce));
+            }
+
+            tasks.forEach(
+                    (script, task) -> assertThat(script.awaitEnd(other, task)).containsExactly(1));
+        }
+    }
+
+    @ParameterizedTest
+    @EnumSource(names = {"MARIADB", "MYSQL"})
+    void aSerializableTransactionOfMySqlKeepsTheGuarantee(Server server, @TempDir Path home) {
+        try (HikariDataSource own = Instance.pool(server.newDatabase(), 4);
+                Instance other = Studio.start(Access.JDBC, own, home)) {
+            assertThat(Script.of(Script.failingAfterCommit(other.notes())).complete(other, Chores::serializable))
+                    .containsExactly(1);
+        }
     }
 
     @Test
-    void aMethodWithAnOpenFutureCommitsAtLeastOnce() {
-        assertThat(failingAfterCommit().complete(app, Chores::openFuture)).containsExactly(1, 2);
+    void anAsyncMethodWithAnOpenFutureCommitsNothing() {
+        Script script = Script.of(app.notes()::add);
+        String task = script.enqueue(app, Chores::openFuture);
+
+        assertThat(script.awaitEnd(app, task)).isEmpty();
+        eventually(
+                () -> assertThat(app.jobs().failedRuns(task, 9).toString()).contains("a future that is not complete"));
+    }
+
+    @Import(Bare.class)
+    public static class WithFuture {
+        @Durable
+        @Transactional
+        public CompletableFuture<Void> send() {
+            return new CompletableFuture<>();
+        }
+    }
+
+    @Test
+    void anotherMethodWithAFutureFailsTheStart(@TempDir Path home) {
+        assertThatThrownBy(
+                        () -> Instance.start(WithFuture.class, Access.JDBC, pool, home, "inlay.cluster.member=false"))
+                .hasStackTraceContaining("WithFuture.send")
+                .hasStackTraceContaining("cure: wait for the future in the method");
+    }
+
+    @Test
+    void anOrderedAspectThatCallsTheMethodOnceKeepsTheGuarantee() {
+        assertThat(failingAfterCommit().complete(app, Chores::logged)).containsExactly(1);
+    }
+
+    @Test
+    void anOrderedAspectWithALoopOrALambdaGetsAllOfItsCalls() {
+        for (Script.Chore chore : List.<Script.Chore>of(Chores::inLoop, Chores::inLambda)) {
+            assertThat(failingInRun(2, new IllegalStateException("the second tenant is down"))
+                            .complete(app, chore))
+                    .containsExactly(1, 3, 4);
+        }
     }
 
     @Test
@@ -223,22 +318,66 @@ class ExactlyOnceTests {
     }
 
     @Test
-    void aUserWhoMayOnlyAddJobsCommitsAtLeastOnce(@TempDir Path home) {
+    void aUserWhoMayOnlyAddJobsStartsOnlyAnInstanceThatRunsNone(@TempDir Path home) {
         String url = Postgres.newDatabase();
-        new JdbcTemplate(new DriverManagerDataSource(url))
-                .execute(
-                        "CREATE USER clerk; GRANT CREATE ON SCHEMA public TO clerk; ALTER DEFAULT PRIVILEGES GRANT SELECT, INSERT ON TABLES TO clerk");
+        JdbcTemplate admin = new JdbcTemplate(new DriverManagerDataSource(url));
+        admin.execute(
+                "CREATE USER clerk; GRANT CREATE ON SCHEMA public TO clerk; ALTER DEFAULT PRIVILEGES GRANT SELECT, INSERT ON TABLES TO clerk");
+        String cluster = "inlay.cluster.metadata.connectionString=" + url.substring("jdbc:".length());
+        try (HikariDataSource own = Instance.pool(url.replace("user=postgres", "user=clerk"), 4)) {
+            assertThatThrownBy(() -> Instance.start(Studio.class, Access.JDBC, own, home, "short=1s", cluster))
+                    .hasMessageContaining("cure: GRANT SELECT, UPDATE, DELETE ON inlay_cluster_jobs TO");
+            Instance.start(Studio.class, Access.JDBC, own, home, "short=1s", cluster, "inlay.jobs.exclude=*")
+                    .close();
 
-        assertAtLeastOnce(Instance.pool(url.replace("user=postgres", "user=clerk"), 4), url, home);
+            admin.execute("GRANT SELECT, UPDATE, DELETE ON inlay_cluster_jobs TO clerk");
+            try (Instance other = Instance.start(Studio.class, Access.JDBC, own, home, "short=1s", cluster)) {
+                assertThat(Script.of(Script.failingAfterCommit(other.notes())).complete(other, Chores::transactional))
+                        .containsExactly(1);
+
+                admin.execute("REVOKE DELETE ON inlay_cluster_jobs FROM clerk");
+                assertThat(Script.of(other.notes()::add).complete(other, Chores::transactional))
+                        .isEmpty();
+            }
+        }
     }
 
     @Test
-    void aPoolThatIsSerializableCommitsAtLeastOnce(@TempDir Path home) {
-        String url = Postgres.newDatabase();
-        HikariDataSource strict = Instance.pool(url, 4);
-        strict.setTransactionIsolation("TRANSACTION_SERIALIZABLE");
+    void aPoolThatIsSerializableKeepsTheGuaranteeOfATaskAndOfASchedule(@TempDir Path home) {
+        try (HikariDataSource strict = Instance.pool(Postgres.newDatabase(), 4)) {
+            strict.setTransactionIsolation("TRANSACTION_SERIALIZABLE");
+            try (Instance other = Studio.start(Access.JDBC, strict, home)) {
+                assertThat(Script.of(Script.failingAfterCommit(other.notes())).complete(other, Chores::transactional))
+                        .containsExactly(1);
 
-        assertAtLeastOnce(strict, url, home);
+                Script.named("invoices", Script.failingAfterCommit(other.notes()));
+                eventually(
+                        () -> assertThat(other.jobs().runNow("Chores.invoices")).isTrue());
+                eventually(() -> assertThat(other.jobs().runs("Chores.invoices", 9))
+                        .extracting(JobRun::state)
+                        .containsExactly(JobRun.State.SUCCEEDED));
+                assertThat(other.notes().runsOf("invoices")).containsExactly(1);
+            }
+        }
+    }
+
+    @Test
+    void aTransactionWithAnotherRoleKeepsTheGuaranteeAndItsRole(@TempDir Path home) {
+        try (HikariDataSource single = Instance.pool(Postgres.newDatabase(), 1);
+                Instance other = Studio.start(Access.JDBC, single, home)) {
+            JdbcTemplate jdbc = other.bean(JdbcTemplate.class);
+            jdbc.execute("""
+                    CREATE FUNCTION check_role() RETURNS trigger LANGUAGE plpgsql AS
+                      'BEGIN ASSERT current_user = ''pg_monitor''; RETURN NULL; END';
+                    CREATE CONSTRAINT TRIGGER at_commit AFTER INSERT ON notes INITIALLY DEFERRED
+                      FOR EACH ROW EXECUTE FUNCTION check_role()""");
+            Script tenant = Script.of((id, run) -> {
+                Script.failingAfterCommit(other.notes()).run(id, run);
+                jdbc.execute("SET LOCAL ROLE pg_monitor");
+            });
+
+            assertThat(tenant.complete(other, Chores::transactional)).containsExactly(1);
+        }
     }
 
     @Test

@@ -2,6 +2,7 @@ package com.example.runs.rules;
 
 import static com.example.runs.Instance.eventually;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.example.runs.Access;
 import com.example.runs.Instance;
@@ -155,17 +156,15 @@ class RunDatabaseTests {
 
     @ParameterizedTest
     @EnumSource
-    void aTransactionThatMayNotChangeTheJobsStillCommits(MySqlServer.Vendor vendor) {
+    void aUserWhoMayNotChangeTheJobsFailsTheStart(MySqlServer.Vendor vendor) {
         MySqlServer server = MySqlServer.shared(vendor);
         String database = server.createDatabase();
         server.execute("CREATE USER inserter@'%' IDENTIFIED BY '" + MySqlServer.PASSWORD + "'");
         server.execute("GRANT SELECT, INSERT, CREATE, ALTER, INDEX ON " + database + ".* TO inserter@'%'");
         String cluster = "inlay.cluster.metadata.connectionString=" + MySqlServer.dsn(server.port()) + database;
-        try (HikariDataSource own = Instance.pool(server.jdbcUrl(database).replace("user=shop", "user=inserter"), 4);
-                Instance app = Instance.start(Studio.class, Access.JDBC, own, home, "short=1s", cluster)) {
-            Script writing = Script.of((id, run) -> app.notes().add(id, run));
-
-            assertThat(writing.complete(app, Chores::transactional)).containsExactly(1);
+        try (HikariDataSource own = Instance.pool(server.jdbcUrl(database).replace("user=shop", "user=inserter"), 4)) {
+            assertThatThrownBy(() -> Instance.start(Studio.class, Access.JDBC, own, home, "short=1s", cluster))
+                    .hasMessageContaining("cure: GRANT SELECT, UPDATE, DELETE ON inlay_cluster_jobs TO");
         }
     }
 

@@ -1,6 +1,7 @@
 package com.example.runs.rules;
 
 import static com.example.runs.Instance.LIMIT;
+import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
 
 import com.example.runs.Access;
 import com.example.runs.Instance;
@@ -24,6 +25,8 @@ import java.util.concurrent.CountDownLatch;
 import org.aspectj.lang.ProceedingJoinPoint;
 import org.aspectj.lang.annotation.Around;
 import org.aspectj.lang.annotation.Aspect;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Import;
@@ -89,6 +92,39 @@ class Studio {
         Object twice(ProceedingJoinPoint call) throws Throwable {
             call.proceed();
             return call.proceed();
+        }
+
+        @Around("within(com.example.runs.rules.Chores) && execution(* inLoop(..))")
+        Object loop(ProceedingJoinPoint call) throws Throwable {
+            int tenant = 0;
+            do {
+                call.proceed();
+            } while (++tenant < 2);
+            return null;
+        }
+
+        @Around("within(com.example.runs.rules.Chores) && execution(* inLambda(..))")
+        Object lambda(ProceedingJoinPoint call) throws Throwable {
+            List.of("north", "south").forEach(_ -> assertDoesNotThrow(() -> call.proceed()));
+            return call.getArgs().length == 0 ? call.proceed() : null;
+        }
+
+        @Around("within(com.example.runs.rules.Chores) && execution(* logged(..))")
+        Object log(ProceedingJoinPoint call) throws Throwable {
+            Logger log = LoggerFactory.getLogger(Tenants.class);
+            if (!log.isInfoEnabled()) {
+                return call.proceed();
+            }
+            for (Object argument : call.getArgs()) {
+                log.debug("{} gets {}", call.getSignature(), argument);
+            }
+            try {
+                Object result = call.proceed();
+                log.debug("The result is {}", result);
+                return result;
+            } finally {
+                log.debug("{} has ended", call);
+            }
         }
     }
 

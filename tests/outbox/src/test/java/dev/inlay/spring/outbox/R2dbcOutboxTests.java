@@ -13,7 +13,9 @@ import io.r2dbc.spi.Connection;
 import io.r2dbc.spi.ConnectionFactory;
 import io.r2dbc.spi.R2dbcTransientResourceException;
 import io.r2dbc.spi.Statement;
+import java.io.IOException;
 import java.time.Duration;
+import java.util.List;
 import java.util.Map;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
@@ -128,5 +130,35 @@ class R2dbcOutboxTests {
         assertThatExceptionOfType(RuntimeException.class)
                 .isThrownBy(() -> orders.receive("other", "1").block(LIMIT));
         assertThat(orders.receive("other", "3").block(LIMIT)).isTrue();
+    }
+
+    private List<String> committedOrders() {
+        return shop.getBean(DatabaseClient.class)
+                .sql("SELECT id FROM orders")
+                .mapValue(String.class)
+                .all()
+                .collectList()
+                .block(LIMIT);
+    }
+
+    @Test
+    void a_checked_exception_of_a_service_does_not_leave_its_event_in_the_inbox() {
+        Orders orders = shop.getBean(Orders.class);
+
+        StepVerifier.create(orders.failChecked("failed", "lost"))
+                .expectErrorSatisfies(error -> assertThat(error)
+                        .isInstanceOf(IllegalStateException.class)
+                        .hasCauseInstanceOf(IOException.class))
+                .verify(LIMIT);
+        StepVerifier.create(orders.failChecked("", "without inbox"))
+                .expectError(IOException.class)
+                .verify(LIMIT);
+        StepVerifier.create(orders.tolerate("tolerated", "listed"))
+                .expectError(IOException.class)
+                .verify(LIMIT);
+
+        assertThat(orders.receive("failed", "again").block(LIMIT)).isTrue();
+        assertThat(orders.receive("tolerated", "twice").block(LIMIT)).isFalse();
+        assertThat(committedOrders()).containsExactlyInAnyOrder("without inbox", "listed", "again");
     }
 }

@@ -2,6 +2,7 @@ package dev.inlay.spring.outbox;
 
 import dev.inlay.pubsub.PublishClient;
 import dev.inlay.pubsub.PublishOptions;
+import java.io.IOException;
 import org.springframework.boot.SpringBootConfiguration;
 import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
 import org.springframework.context.annotation.Bean;
@@ -40,6 +41,17 @@ class R2dbcShop {
         public Mono<Boolean> receive(String eventId, String order) {
             return inbox.firstTime(eventId)
                     .flatMap(isNew -> isNew ? store(order).thenReturn(true) : Mono.just(false));
+        }
+
+        @Transactional
+        public Mono<Void> failChecked(String eventId, String order) {
+            return (eventId.isEmpty() ? store(order) : receive(eventId, order))
+                    .then(Mono.error(new IOException("no space")));
+        }
+
+        @Transactional(noRollbackFor = IOException.class)
+        public Mono<Void> tolerate(String eventId, String order) {
+            return failChecked(eventId, order);
         }
 
         private Mono<Void> store(String id) {

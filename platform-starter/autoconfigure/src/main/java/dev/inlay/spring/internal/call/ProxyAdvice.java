@@ -1,6 +1,7 @@
 package dev.inlay.spring.internal.call;
 
 import dev.inlay.internal.call.MethodAdvice;
+import dev.inlay.internal.call.SupervisedRun;
 import java.lang.reflect.AccessibleObject;
 import java.lang.reflect.Method;
 import java.lang.reflect.UndeclaredThrowableException;
@@ -39,6 +40,7 @@ final class ProxyAdvice implements MethodAdvice {
     private final Class<?> beanClass;
     private final Method method;
     private final boolean isAsync;
+    private final boolean isWoven;
 
     /** Null until there is a bean. */
     private volatile @Nullable Boolean reportsSuccess;
@@ -50,7 +52,12 @@ final class ProxyAdvice implements MethodAdvice {
         this.reportsSuccess = isDurable ? null : Boolean.FALSE;
         this.beanClass = beanClass;
         this.method = AopUtils.getMostSpecificMethod(method, beanClass);
-        this.isAsync = AnnotatedElementUtils.hasAnnotation(this.method, Async.class)
+        this.isAsync = isAsync(beanClass, this.method);
+        this.isWoven = isDurable && JobTransaction.wovenAdvice(this.method) > 0;
+    }
+
+    static boolean isAsync(Class<?> beanClass, Method method) {
+        return AnnotatedElementUtils.hasAnnotation(method, Async.class)
                 || AnnotatedElementUtils.hasAnnotation(beanClass, Async.class);
     }
 
@@ -112,7 +119,13 @@ final class ProxyAdvice implements MethodAdvice {
 
     @Override
     public @Nullable Object callReportingSuccess(Object bean, Callable<@Nullable Object> call) throws Exception {
-        if (!reportsSuccess(bean) || hook(bean, TransactionHook.class, true) == null) {
+        if (!reportsSuccess(bean)) {
+            return call.call();
+        }
+        if (hook(bean, TransactionHook.class, true) == null) {
+            if (isWoven && SupervisedRun.current() instanceof SupervisedRun run) {
+                run.transactions().expectWovenTransaction();
+            }
             return call.call();
         }
         REPORTING.set(method);

@@ -1,0 +1,4 @@
+@NullUnmarked
+package com.example.runs.bare;
+
+import org.jspecify.annotations.NullUnmarked;

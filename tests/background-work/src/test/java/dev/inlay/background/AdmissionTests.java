@@ -90,8 +90,9 @@ class AdmissionTests extends BackgroundContract {
     @EnumSource
     void work_that_has_all_places_can_await_workflows(Kind kind) {
         CyclicBarrier all = new CyclicBarrier(CONCURRENCY);
+        // In a reminder, the start would otherwise wait for the end of the turn.
         BlockingWorkflowClient workflows =
-                configured.getBean(WorkflowClient.class).blocking();
+                configured.getBean(WorkflowClient.class).immediately().blocking();
 
         submit(CONCURRENCY, kind, configured, "plain", script -> {
                     all.await();

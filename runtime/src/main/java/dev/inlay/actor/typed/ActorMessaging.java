@@ -1,5 +1,6 @@
 package dev.inlay.actor.typed;
 
+import dev.inlay.actor.internal.WorkflowRelay;
 import dev.inlay.internal.call.StoredContext;
 import dev.inlay.internal.deadletter.UndeliverableException;
 import dev.inlay.job.JobClient;
@@ -10,9 +11,6 @@ import dev.inlay.pubsub.PublishRequest;
 import dev.inlay.pubsub.RawPublishClient;
 import dev.inlay.pubsub.internal.TurnMessages;
 import dev.inlay.time.TimeSource;
-import dev.inlay.workflow.internal.LazyWorkflows;
-import dev.inlay.workflow.internal.typed.BeanWorkflows;
-import dev.inlay.workflow.internal.typed.client.WorkflowOutbox;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import org.slf4j.Logger;
@@ -47,9 +45,9 @@ record ActorMessaging(Function<Class<?>, Object> clients, StoredContext context,
 
     /** Sends what one of these clients has given to a turn. */
     Mono<Void> send(PublishRequest message) {
-        if (message.pubsub().equals(WorkflowOutbox.DESTINATION)) {
+        if (message.pubsub().equals(WorkflowRelay.DESTINATION)) {
             // A call that the workflow has refused would block all later ones for good.
-            return Mono.defer(() -> BeanWorkflows.relay(client(LazyWorkflows.class), message))
+            return Mono.defer(() -> client(WorkflowRelay.class).relay(message))
                     .doOnError(
                             UndeliverableException.class,
                             refusal ->

@@ -2,6 +2,7 @@ package dev.inlay.workflow.internal;
 
 import dev.inlay.actor.ActorRegistry;
 import dev.inlay.actor.internal.RuntimeActors;
+import dev.inlay.actor.internal.WorkflowRelay;
 import dev.inlay.block.BlockClients;
 import dev.inlay.block.BlockContext;
 import dev.inlay.block.BlockInstance;
@@ -9,8 +10,10 @@ import dev.inlay.error.CommonError;
 import dev.inlay.error.InlayException;
 import dev.inlay.internal.call.StoredContext;
 import dev.inlay.internal.contract.Contracts;
+import dev.inlay.pubsub.PublishRequest;
 import dev.inlay.workflow.internal.core.QueueRoute;
 import dev.inlay.workflow.internal.core.Run;
+import dev.inlay.workflow.internal.typed.BeanWorkflows;
 import java.time.Duration;
 import java.util.Comparator;
 import java.util.List;
@@ -21,7 +24,7 @@ import reactor.core.publisher.Flux;
 import reactor.core.publisher.Mono;
 
 /** The workflows of one runtime. Thread-safe. */
-public final class LazyWorkflows implements BlockInstance<WorkflowBlock.Manifests> {
+public final class LazyWorkflows implements BlockInstance<WorkflowBlock.Manifests>, WorkflowRelay {
 
     private final BlockContext context;
     private WorkflowSettings settings;
@@ -134,6 +137,11 @@ public final class LazyWorkflows implements BlockInstance<WorkflowBlock.Manifest
     /** The names of the access policies that are in force, sorted. */
     public List<String> accessPolicies() {
         return policies.inForce().keySet().stream().sorted().toList();
+    }
+
+    @Override
+    public Mono<Void> relay(PublishRequest stored) {
+        return BeanWorkflows.relay(this, stored);
     }
 
     @Override

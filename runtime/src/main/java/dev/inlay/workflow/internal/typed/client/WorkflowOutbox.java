@@ -1,5 +1,6 @@
 package dev.inlay.workflow.internal.typed.client;
 
+import dev.inlay.actor.internal.WorkflowRelay;
 import dev.inlay.internal.failure.CallerErrors;
 import dev.inlay.pubsub.PublishRequest;
 import dev.inlay.workflow.internal.typed.BeanWorkflows;
@@ -10,8 +11,7 @@ import reactor.core.publisher.Mono;
 /** Stores starts and signals in the transaction of their caller, and gives them to {@link BeanWorkflows#relay} after its commit. Thread-safe. */
 public interface WorkflowOutbox {
 
-    /** In the place of the name of a broker. A release that does not know it finds no such component, and keeps the events. */
-    String DESTINATION = "inlay:workflows";
+    String DESTINATION = WorkflowRelay.DESTINATION;
 
     /**
      * False if the subscriber is in no transaction; then neither argument is used. A transaction of the subscriber's thread blocks for the check.

@@ -210,6 +210,7 @@ record TransactionalJobClient(
     private JobChange checked(Operation operation, Job job) {
         String name = job.key().name();
         try {
+            immediate.scheduler().checkStore();
             JobNames.check(job.key());
             TriggerTimes.checkLimits(job);
             int size = job.data().value().length;
@@ -224,6 +225,8 @@ record TransactionalJobClient(
             return JobChange.scheduling(operation, job, hasDueTime ? times.first() : null);
         } catch (IllegalArgumentException e) {
             throw invalid(JobError.SCHEDULE, "schedule the job '" + name + "'", e);
+        } catch (JobSchedulerException e) {
+            throw CallerErrors.explain(JobException.of(JobError.SCHEDULE, e), "schedule the job '" + name + "'");
         }
     }
 

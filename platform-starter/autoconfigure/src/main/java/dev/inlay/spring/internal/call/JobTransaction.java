@@ -118,9 +118,9 @@ public record JobTransaction(MethodInvocation call) implements MethodInvocation 
     @Override
     public @Nullable Object proceed() throws Throwable {
         Object result = call.proceed();
-        if (result instanceof CompletionStage<?>
-                || (result instanceof Future<?> && !(result instanceof ScheduledFuture<?>))) {
-            if (!(result instanceof Future<?> future && future.isDone())) {
+        Object outcome = result instanceof CompletionStage<?> stage ? stage.toCompletableFuture() : result;
+        if (outcome instanceof Future<?> future && !(future instanceof ScheduledFuture<?>)) {
+            if (!future.isDone()) {
                 throw new IllegalStateException(
                         getMethod().getName() + " has returned a future that is not complete" + FUTURE_PROBLEM);
             }

@@ -263,7 +263,7 @@ class ActorBlockTests {
 
         assertThatExceptionOfType(InlayException.class)
                 .isThrownBy(() -> write(first, "100"))
-                .withMessageContaining("inlay.cluster.store")
+                .withMessageContaining("need a cluster")
                 .satisfies(error -> assertThat(error.code()).isEqualTo(ActorError.ACTIVATION_LOST));
         assertThat(store.text("shop||Cart||42||total")).isEqualTo("2");
         await().atMost(LIMIT).until(() -> requests.contains("DELETE actors/Cart/42"));

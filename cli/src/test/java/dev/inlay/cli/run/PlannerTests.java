@@ -73,7 +73,8 @@ class PlannerTests {
                 .containsEntry("INLAY_API_GRPC_PORT", String.valueOf(grpc))
                 .containsEntry("INLAY_API_METRICS_PORT", "9090")
                 .containsEntry("DAPR_INTERNAL_GRPC_PORT", "0")
-                .hasSize(18);
+                .containsEntry("INLAY_DEVELOPMENT", "true")
+.hasSize(19);
     }
 
     @Test

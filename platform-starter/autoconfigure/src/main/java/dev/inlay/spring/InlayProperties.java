@@ -1,5 +1,6 @@
 package dev.inlay.spring;
 
+import java.util.Set;
 import java.time.Duration;
 import java.time.temporal.ChronoUnit;
 import java.util.List;
@@ -240,8 +241,9 @@ public record InlayProperties(
      * @param role What this instance does in the cluster. A client hosts no actors, workflows, activities, jobs, listeners or input
      *     bindings: the work that it starts runs in the other instances.
      * @param moveFrom Where the application had its data before it had this cluster: in the default file, in each-file of several replicas, or
-     *     in its redis; none to start without that data. One instance copies state, actors, workflows, jobs and waiting events before it
+     *     in its redis. One instance copies state, actors, workflows, jobs and waiting events before it
      *     starts. By default, a file moves into a cluster that has no data of the application, and other data stops the start.
+     * @param ignoreDataIn Former default stores, file or redis, whose data is not needed, and so neither moves nor stops the start.
      * @param calls How the calls of actors and workflows travel between the instances: over the network, through the database, or, with auto,
      *     through the database only where connections fail. With database, no internal port opens. Defaults to auto, but to network with Redis.
      */
@@ -254,6 +256,7 @@ public record InlayProperties(
             @DefaultValue("30s") Duration initTimeout,
             @DefaultValue("host") Role role,
             @Nullable Source moveFrom,
+            @DefaultValue Set<FormerStore> ignoreDataIn,
             @Nullable Calls calls) {
 
         /** How the calls of actors and workflows travel between the instances of one application. */
@@ -281,9 +284,15 @@ public record InlayProperties(
             /** The Redis of {@code spring.data.redis}. */
             REDIS,
             /** The files of several replicas, one after the other. */
-            EACH_FILE,
-            /** Nowhere: the data in the former stores is not needed. */
-            NONE
+            EACH_FILE
+        }
+
+        /** A former default store. */
+        public enum FormerStore {
+            /** The SQLite files. */
+            FILE,
+            /** The Redis of {@code spring.data.redis}. */
+            REDIS
         }
 
         /** The databases that can keep a cluster. */

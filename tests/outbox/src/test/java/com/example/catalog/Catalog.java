@@ -1,5 +1,6 @@
 package com.example.catalog;
 
+import org.springframework.scheduling.annotation.EnableScheduling;
 import dev.inlay.invoke.InvokeClient;
 import org.springframework.beans.factory.annotation.Autowired;
 import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
@@ -12,6 +13,7 @@ import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
             "org.springframework.boot.r2dbc.autoconfigure.R2dbcAutoConfiguration",
             "org.springframework.boot.hibernate.autoconfigure.HibernateJpaAutoConfiguration"
         })
+@EnableScheduling
 public class Catalog {
 
     @Autowired

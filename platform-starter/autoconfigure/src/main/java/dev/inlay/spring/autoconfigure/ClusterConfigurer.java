@@ -1,5 +1,6 @@
 package dev.inlay.spring.autoconfigure;
 
+import dev.inlay.spring.InlayProperties.Cluster.FormerStore;
 import dev.inlay.InlayRuntime;
 import dev.inlay.InlayRuntimes;
 import dev.inlay.cluster.ClusterSettings;
@@ -207,16 +208,19 @@ final class ClusterConfigurer {
                 mapper.isDefaultUsed(components.broker(), runtime));
         ClusterMove move = new ClusterMove(former, components, keptStore(), factories);
         InlayProperties.Cluster.Source from = mapper.moveFrom();
-        if (from == null) {
-            if (hasRedis() && (components.store() != Store.REDIS || hasField("redisHost"))) {
-                move.requireEmptyRedis(choice.isAutomatic() ? choice.use().eventConstants() : Set.of());
-            }
+        if (from != null) {
+            move.run(from, hasRedis(), isStateInRedis);
+            return;
+        }
+        Set<FormerStore> ignored = properties.cluster().ignoreDataIn();
+        if (!ignored.contains(FormerStore.REDIS) && hasRedis() && (components.store() != Store.REDIS || hasField("redisHost"))) {
+            move.requireEmptyRedis(choice, mapper.isClusterMember());
+        }
+        if (!ignored.contains(FormerStore.FILE)) {
             if (choice.isAutomatic()) {
                 move.requireNoSharedTopics(choice.use());
             }
-            move.takeOverFiles(mapper.isClusterMember());
-        } else if (from != InlayProperties.Cluster.Source.NONE) {
-            move.run(from, hasRedis(), isStateInRedis);
+            move.takeOverFiles(mapper.isClusterMember(), choice.isDevelopment());
         }
     }
 

@@ -32,8 +32,6 @@ record ClusterMove(
         List<ComponentManifest> keptStore,
         List<ComponentFactory> factories) {
 
-    static final String START_WITHOUT = "To start without that data, set inlay.cluster.move-from=none.";
-
     /**
      * Applies {@code inlay.cluster.move-from}.
      *
@@ -54,20 +52,28 @@ record ClusterMove(
     }
 
     /** Nothing moves from Redis by itself: a former instance that only saves state there cannot be told from one that has stopped. */
-    void requireEmptyRedis(Set<String> topics) {
+    void requireEmptyRedis(StoreChoice choice, boolean isMember) {
+        String move = isMember
+                ? "To move the data into the database, stop all instances, and start with inlay.cluster.move-from=redis.\n"
+                : "";
         String cure = components.store() == Store.REDIS
                 ? "To keep using that Redis, remove inlay.cluster.metadata.redisHost."
-                : "To move the data into the database, stop all instances, and start with inlay.cluster.move-from=redis."
-                        + "\nTo keep using Redis, set inlay.cluster.store=redis, or only for events inlay.components.pubsub.type=pubsub.redis.";
+                : move + "To keep using Redis, set inlay.cluster.store=redis, or only for events inlay.components.pubsub.type=pubsub.redis.";
         dataMove(former.inRedis(true), MovePlan.Request.NONE)
-                .requireEmptyServer(topics, cure + "\n" + START_WITHOUT)
+                .requireEmptyServer(
+                        choice.isAutomatic() ? choice.use().eventConstants() : Set.of(),
+                        cure + "\nTo start without that data, set inlay.cluster.ignore-data-in=redis.")
                 .block();
     }
 
     /** The events of a cluster do not reach the applications that this one has reached through the file. */
     void requireNoSharedTopics(StorageUse use) {
         LocalFiles files = former.files();
-        if (!former.hasEvents() || !Files.exists(files.stateFile()) || files.areMoved()) {
+        if (!former.hasEvents() || !Files.exists(files.stateFile())) {
+            return;
+        }
+        if (files.areMoved()) {
+            requireNoLaterEvents(files);
             return;
         }
         List<String> shared = files.topicsOfOthers().stream()
@@ -82,10 +88,24 @@ record ClusterMove(
         }
     }
 
+    /** The file does not show which applications publish until one of them does. */
+    private static void requireNoLaterEvents(LocalFiles files) {
+        if (files.hasEventsSinceMove()) {
+            throw new DataLocationException(
+                    "Another application publishes events for this one in " + files.eventFile()
+                            + ", but this one receives its events through its database.",
+                    "To receive the events of that file, set inlay.pubsub.embedded=true.\n" + DataMove.IGNORE_FILE);
+        }
+    }
+
     /** Without a property, the files move if they have data and the cluster has none. */
-    void takeOverFiles(boolean isMember) {
+    void takeOverFiles(boolean isMember, boolean isDevelopment) {
         LocalFiles files = former.files();
-        boolean hasState = former.hasState() && !files.areMoved() && files.hasState();
+        if (isDevelopment && files.areMoved()) {
+            // A developer's database may be new at each start.
+            return;
+        }
+        boolean hasState = former.hasState() && files.hasState();
         if (!hasState && !(former.hasEvents() && files.hasEvents())) {
             return;
         }
@@ -99,7 +119,7 @@ record ClusterMove(
                     "This application has data in " + (hasState ? files.stateFile() : files.eventFile())
                             + ", but would now use its " + components.database()
                             + " instead. Only a member of a cluster in PostgreSQL or MySQL can move that data.",
-                    "To keep using the file, set inlay.cluster.store=none.\n" + START_WITHOUT);
+                    "To keep using the file, set inlay.cluster.store=none.\n" + DataMove.IGNORE_FILE);
         }
     }
 

@@ -1,5 +1,7 @@
 package dev.inlay.spring.autoconfigure;
 
+import dev.inlay.cluster.internal.move.DataMove;
+import dev.inlay.spring.InlayProperties.Cluster.FormerStore;
 import dev.inlay.InlayRuntime;
 import dev.inlay.cluster.internal.move.DataLocationException;
 import dev.inlay.component.ComponentManifest;
@@ -22,7 +24,7 @@ record FormerFileCheck(RuntimePropertiesMapper mapper, StoreChoice choice, Local
                         "Start with the database of that cluster, which under inlay run needs inlay.cluster.store.\nTo start without data, delete "
                                 + file + "*. To use the outdated data, delete only " + files.moveMarker() + ".");
             }
-        } else if (mapper.moveFrom() == null) {
+        } else if (!files.properties().cluster().ignoreDataIn().contains(FormerStore.FILE)) {
             if (isInRedis(embedded.name(), "state", runtime) && choice.use().mayNeedStateStore() && files.hasState()) {
                 throw leftBehind("state, jobs or workflows in " + file, "inlay.state.path=" + file);
             }
@@ -40,6 +42,6 @@ record FormerFileCheck(RuntimePropertiesMapper mapper, StoreChoice choice, Local
     private static DataLocationException leftBehind(String data, String keeping) {
         return new DataLocationException(
                 "This application has " + data + ", but would now use its Redis instead.",
-                "To keep using the file, set " + keeping + ".\n" + ClusterMove.START_WITHOUT);
+                "To keep using the file, set " + keeping + ".\n" + DataMove.IGNORE_FILE);
     }
 }

@@ -68,7 +68,15 @@ record LocalFiles(InlayProperties properties, RuntimePropertiesMapper mapper, Ap
 
     /** Whether the file of the broker has events that the application has not handled. */
     boolean hasEvents() {
-        return Files.exists(eventFile()) && SqliteFiles.hasWaitingMessages(eventFile(), app.appId());
+        return hasEventsSince(Instant.EPOCH);
+    }
+
+    boolean hasEventsSinceMove() {
+        return hasEventsSince(Objects.requireNonNullElse(changed(moveMarker()), Instant.EPOCH));
+    }
+
+    private boolean hasEventsSince(Instant time) {
+        return Files.exists(eventFile()) && SqliteFiles.hasWaitingMessages(eventFile(), app.appId(), time);
     }
 
     /** The topics to which other applications subscribe in the file of the broker. */

@@ -84,9 +84,9 @@ final class RenameCheck implements SmartLifecycle {
         }
         String classKey = prefix + "id/" + app.appId();
         if (!StringUtils.hasText(properties.appId())) {
-            Optional<String> former = ids.stream().findFirst().or(() -> idOfOtherFile(properties, app, idsKey));
-            if (former.isPresent()) {
-                throw renamed(former.get(), app.appId());
+            List<String> former = ids.isEmpty() ? idsOfOtherFiles(properties, app, idsKey) : ids;
+            if (!former.isEmpty()) {
+                throw renamed(former, app.appId());
             }
             List<String> classes = read(store, classKey);
             if (!classes.isEmpty() && !AppIdentityResolver.hasName(context.getEnvironment())) {
@@ -102,7 +102,7 @@ final class RenameCheck implements SmartLifecycle {
     }
 
     /** Each app id has a file of its own. */
-    private Optional<String> idOfOtherFile(InlayProperties properties, AppIdentity app, String idsKey) {
+    private List<String> idsOfOtherFiles(InlayProperties properties, AppIdentity app, String idsKey) {
         RuntimePropertiesMapper mapper = new RuntimePropertiesMapper(properties, context.getEnvironment());
         String[] names = mapper.stateFile(app.appId()).toFile().getParentFile().list();
         return Stream.ofNullable(properties.state().path() == null ? names : null)
@@ -114,14 +114,14 @@ final class RenameCheck implements SmartLifecycle {
                     LocalFiles files = new LocalFiles(properties, mapper, new AppIdentity(id, app.namespace()));
                     return files.hasStateAndKey(idsKey);
                 })
-                .findFirst();
+                .toList();
     }
 
-    private static DataLocationException renamed(String former, String present) {
+    private static DataLocationException renamed(List<String> former, String present) {
         return new DataLocationException(
-                "This application has stored its data under the app id '" + former
+                "This application has stored its data under the app id '" + String.join("' or '", former)
                         + "', and would not find it under its new name '" + present + "'.",
-                "To keep the data, set inlay.app-id=" + former + ".\nTo run a separate application, set inlay.app-id="
+                "To keep the data, set inlay.app-id=" + String.join(" or ", former) + ".\nTo run a separate application, set inlay.app-id="
                         + present + ".");
     }
 

@@ -1,5 +1,8 @@
 package dev.inlay.spring.autoconfigure;
 
+import dev.inlay.component.ResourceKind;
+import java.util.EnumSet;
+import java.util.Set;
 import dev.inlay.InlayRuntime;
 import dev.inlay.InlayRuntimes;
 import dev.inlay.RuntimeOptions;
@@ -137,7 +140,7 @@ final class RuntimePropertiesMapper {
                     "inlay.cluster.role", "client", "A client needs a cluster that does its work." + cure);
         }
         InlayProperties.Cluster.Source moveFrom = moveFrom();
-        if (moveFrom != null && moveFrom != InlayProperties.Cluster.Source.NONE && !isClusterMember()) {
+        if (moveFrom != null && !isClusterMember()) {
             throw ClusterMove.invalid(moveFrom, "Only a member moves data into its cluster." + cure);
         }
     }
@@ -253,6 +256,19 @@ final class RuntimePropertiesMapper {
                         .anyMatch(status -> status.displayName().equals(byDefault.displayName()))
                 && configuredComponents(runtime.app()).stream()
                         .noneMatch(each -> each.name().equals(byDefault.name()));
+    }
+
+    /** What the application stores without code of its own. */
+    Set<StorageUse.Kind> configuredUse(AppIdentity app) {
+        Set<StorageUse.Kind> kinds = EnumSet.noneOf(StorageUse.Kind.class);
+        if (properties.api().enabled()) {
+            kinds.add(StorageUse.Kind.UNKNOWN);
+        }
+        Manifests manifests = Manifests.read(app, paths(properties.resourcesPaths()), List.of());
+        if (!manifests.resources(ResourceKind.SUBSCRIPTION).isEmpty()) {
+            kinds.add(StorageUse.Kind.EVENTS);
+        }
+        return kinds;
     }
 
     private ComponentManifest manifest(String name, InlayProperties.Component component) {

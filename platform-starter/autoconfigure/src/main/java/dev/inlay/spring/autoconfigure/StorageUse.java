@@ -1,5 +1,7 @@
 package dev.inlay.spring.autoconfigure;
 
+import dev.inlay.InlayRuntime;
+import org.springframework.context.ApplicationContext;
 import dev.inlay.actor.typed.ActorClass;
 import dev.inlay.internal.bytecode.ClassFiles;
 import dev.inlay.spring.internal.workflow.WorkflowType;
@@ -28,7 +30,7 @@ record StorageUse(Set<Kind> kinds, Set<String> eventConstants) {
         STATE("dev/inlay/state/", "dev/inlay/spring/data/"),
         /** Jobs, actors and workflows. */
         BACKGROUND("dev/inlay/job/", "dev/inlay/actor/", "dev/inlay/workflow/"),
-        EVENTS("dev/inlay/pubsub/"),
+        EVENTS("dev/inlay/pubsub/", "io/dapr/Topic", "dapr/subscribe"),
         LOCKS("dev/inlay/lock/"),
         /** Something of the above, perhaps. */
         UNKNOWN("dev/inlay/InlayRuntime;", "dev/inlay/spring/outbox/");
@@ -45,10 +47,10 @@ record StorageUse(Set<Kind> kinds, Set<String> eventConstants) {
         }
     }
 
-    /** @param servesApi whether other programs can store through this one */
-    static StorageUse of(ListableBeanFactory beans, boolean servesApi) {
-        StorageUse use = new StorageUse(EnumSet.noneOf(Kind.class), new HashSet<>());
-        if (servesApi || NativeDetector.inNativeImage()) {
+    /** @param shown what the properties and manifests show */
+    static StorageUse of(ApplicationContext beans, Set<Kind> shown) {
+        StorageUse use = new StorageUse(new HashSet<>(shown), new HashSet<>());
+        if (NativeDetector.inNativeImage()) {
             use.kinds.add(Kind.UNKNOWN);
         }
         Set<Class<?>> seen = new HashSet<>();
@@ -66,17 +68,20 @@ record StorageUse(Set<Kind> kinds, Set<String> eventConstants) {
                 use.kinds.add(Kind.UNKNOWN);
             }
         }
+        List.copyOf(use.eventConstants).stream()
+                .filter(constant -> constant.startsWith("${"))
+                .map(beans.getEnvironment()::resolvePlaceholders)
+                .forEach(use.eventConstants::add);
         return use;
     }
 
     /** The package does not tell, because the samples are in it, too. */
     private static boolean isOfInlay(String bean, Class<?> type) {
         return type.getName().startsWith("dev.inlay.")
-                && (bean.startsWith("inlay") || bean.contains("AutoConfiguration") || isBlockingClient(bean, type));
-    }
-
-    private static boolean isBlockingClient(String bean, Class<?> type) {
-        return bean.equals(type.getName()) && type.getSimpleName().startsWith("Blocking");
+                && (bean.startsWith("inlay")
+                        || bean.contains("AutoConfiguration")
+                        || Stream.of(InlayRuntime.class, StorageUse.class)
+                                .anyMatch(own -> own.getProtectionDomain().equals(type.getProtectionDomain())));
     }
 
     private void read(Class<?> type, Set<Class<?>> seen) throws IOException {
@@ -85,7 +90,7 @@ record StorageUse(Set<Kind> kinds, Set<String> eventConstants) {
         }
         List<String> constants = ClassFiles.constantsOf(type);
         List<String> ofInlay =
-                constants.stream().filter(each -> each.contains("dev/inlay/")).toList();
+                constants.stream().filter(each -> each.contains("dev/inlay/") || each.contains("dapr/")).toList();
         Stream.of(Kind.values())
                 .filter(kind -> ofInlay.stream().anyMatch(kind::isIn))
                 .forEach(kinds::add);

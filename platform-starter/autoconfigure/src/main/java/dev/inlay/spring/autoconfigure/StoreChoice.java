@@ -1,5 +1,10 @@
 package dev.inlay.spring.autoconfigure;
 
+import java.util.stream.Stream;
+import java.util.function.Predicate;
+import dev.inlay.error.ErrorMessages;
+import java.util.stream.Collectors;
+import org.springframework.jndi.JndiObjectFactoryBean;
 import dev.inlay.cluster.internal.move.DataLocationException;
 import dev.inlay.component.AppIdentity;
 import dev.inlay.component.InvalidComponentException;
@@ -53,10 +58,9 @@ final class StoreChoice {
     /** Creates the application's {@code DataSource}, unless the properties say where the data is. */
     static StoreChoice of(InlayProperties properties, AppIdentity app, ApplicationContext context) {
         Deployment deployment = Deployment.of(context.getEnvironment(), context.getClassLoader());
-        Supplier<StorageUse> use =
-                new LateLookup<>(() -> StorageUse.of(context, properties.api().enabled()));
         RuntimePropertiesMapper mapper = new RuntimePropertiesMapper(
                 properties, context.getEnvironment(), new StoreChoice(properties, deployment));
+        Supplier<StorageUse> use = new LateLookup<>(() -> StorageUse.of(context, mapper.configuredUse(app)));
         // The applications of inlay run reach each other's events through the file, whichever databases they have.
         boolean isLocalRun = mapper.hasControlPlane() && deployment.isDevelopment();
         if (properties.isolated() || properties.cluster().store() != null || isLocalRun) {
@@ -70,17 +74,10 @@ final class StoreChoice {
     private static @Nullable Store databaseOf(ApplicationContext context, Supplier<StorageUse> use) {
         Environment environment = context.getEnvironment();
         try {
-            if (new DataSourceBeans(context, SqlProduct.POSTGRESQL).isMainDatabase()) {
-                return Store.POSTGRESQL;
+            Store ofJdbc = ofDataSource(context);
+            if (ofJdbc != null) {
+                return ofJdbc;
             }
-            if (new DataSourceBeans(context, SqlProduct.MYSQL).isMainDatabase()) {
-                return Store.MYSQL;
-            }
-        } catch (BeansException dependsOnInlay) {
-            String url = environment.getProperty("spring.datasource.url", "");
-            return SqlProduct.POSTGRESQL.hasUrl(url)
-                    ? Store.POSTGRESQL
-                    : SqlProduct.MYSQL.hasUrl(url) ? Store.MYSQL : null;
         } catch (InvalidComponentException e) {
             if (use.get().storesNothing()) {
                 return null;
@@ -91,6 +88,41 @@ final class StoreChoice {
         boolean hasR2dbc = ClassUtils.isPresent("io.r2dbc.spi.ConnectionFactory", context.getClassLoader())
                 && environment.getProperty("spring.r2dbc.url", "").matches("r2dbcs?:(\\w+:)*postgres(ql)?://.*");
         return hasR2dbc ? Store.POSTGRESQL : null;
+    }
+
+    /** @throws InvalidComponentException if the kind of database cannot be told */
+    private static @Nullable Store ofDataSource(ApplicationContext context) {
+        Predicate<SqlProduct> isMain;
+        try {
+            // Spring knows the type of its product only afterwards.
+            var unused = context.getBeansOfType(JndiObjectFactoryBean.class, false, false);
+            Set<SqlProduct> found = Stream.of(SqlProduct.POSTGRESQL, SqlProduct.MYSQL)
+                    .filter(product -> new DataSourceBeans(context, product).isMainDatabase())
+                    .collect(Collectors.toSet());
+            if (found.size() > 1) {
+                throw new InvalidComponentException("it has both PostgreSQL and MySQL " + DataSourceBeans.CURE);
+            }
+            isMain = found::contains;
+        } catch (BeansException dependsOnInlay) {
+            String url = urlOfProperties(context.getEnvironment(), dependsOnInlay);
+            isMain = product -> product.hasUrl(url);
+        }
+        if (isMain.test(SqlProduct.POSTGRESQL)) {
+            return Store.POSTGRESQL;
+        }
+        return isMain.test(SqlProduct.MYSQL) ? Store.MYSQL : null;
+    }
+
+    private static String urlOfProperties(Environment environment, BeansException failure) {
+        String url = environment.getProperty(
+                "spring.datasource.hikari.jdbc-url", environment.getProperty("spring.datasource.url", ""));
+        if (url.isEmpty()) {
+            throw new InvalidComponentException(
+                    "its DataSource cannot be created before Inlay (cure: set spring.datasource.url): "
+                            + ErrorMessages.of(failure.getMostSpecificCause()),
+                    failure);
+        }
+        return url;
     }
 
     /** The database of the cluster; null if there is none. */

@@ -30,6 +30,8 @@ import reactor.core.scheduler.Schedulers;
  */
 public final class DataMove {
 
+    public static final String IGNORE_FILE = "To start without that data, set inlay.cluster.ignore-data-in=file.";
+
     private static final Logger LOG = LoggerFactory.getLogger(DataMove.class);
     private static final Duration POLL_INTERVAL = Duration.ofMillis(500);
 
@@ -126,9 +128,8 @@ public final class DataMove {
                 return records.requireNoMove().then(unlessMoved(records, move));
             }
             if (last.phase() != Phase.MOVED) {
-                // The data is in another database, which the user has replaced by this one.
-                boolean isOutdated = source.isMarkedAsMoved() && plan.request() == MovePlan.Request.NONE;
-                return isOutdated ? Mono.just(true) : move.apply(last);
+                boolean isElsewhere = source.isMarkedAsMoved() && plan.request() == MovePlan.Request.NONE && last.phase() == Phase.NONE;
+                return isElsewhere ? Mono.error(this::movedElsewhere) : move.apply(last);
             }
             return Mono.zip(content.hasOtherStateFile(last), hasUnreadEvents(last))
                     .flatMap(found -> afterMove(last, found.getT1(), found.getT2(), move));
@@ -157,13 +158,19 @@ public final class DataMove {
         return Mono.just(true);
     }
 
+    private DataLocationException movedElsewhere() {
+        return new DataLocationException(
+                "The data in " + source.name() + " has been moved, but not into this database, or the database was restored since.",
+                "To move it again, stop all instances, and start with inlay.cluster.move-from=file.\n" + IGNORE_FILE);
+    }
+
     private static DataLocationException otherFile(String file, MoveRecord last) {
         return new DataLocationException(
                 file + " has data that the cluster may lack. The cluster has got the data of " + last.source() + " at "
                         + Instant.ofEpochMilli(last.ended())
                         + ", but this is the file of another replica, or it has changed since.",
                 "To add the file of another replica, stop all instances, and start this one with inlay.cluster.move-from=each-file."
-                        + "\nTo start without that data, set inlay.cluster.move-from=none.");
+                        + "\n" + IGNORE_FILE);
     }
 
     private Mono<Boolean> hasUnreadEvents(MoveRecord last) {

@@ -39,7 +39,7 @@ record MoveRefusals(MovePlan plan, MoveComponents components, RunningInstances r
                 "This application has data in " + plan.source().name()
                         + ", and has run in this database without that data.",
                 "To add that data, stop all instances, and start with inlay.cluster.move-from=file."
-                        + "\nTo start without that data, set inlay.cluster.move-from=none.");
+                        + "\n" + DataMove.IGNORE_FILE);
     }
 
     /** Moves with and without state have their {@link Marks} in different places. */

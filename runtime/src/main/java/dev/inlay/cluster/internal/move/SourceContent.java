@@ -1,5 +1,6 @@
 package dev.inlay.cluster.internal.move;
 
+import reactor.core.publisher.Flux;
 import dev.inlay.cluster.internal.RunningInstances;
 import dev.inlay.component.AppIdentity;
 import dev.inlay.component.ComponentManifest;
@@ -12,7 +13,8 @@ import reactor.core.publisher.Mono;
 /** Reads whether a {@link MoveSource} has data that the cluster lacks. */
 record SourceContent(MoveSource source, AppIdentity app, MoveComponents components, TimeSource time) {
 
-    /** Whether the server has a key or a waiting event of the application, or one of these topics. Scans all keys if it has none. */
+    /** Whether the server has a key or a waiting event of the application, or one of these topics. With any topics, a
+     * subscription counts, too. Scans all keys if it has none. */
     Mono<Boolean> hasDataOnServer(Set<String> topics) {
         Mono<Boolean> inState = Mono.justOrEmpty(source.state())
                 .flatMap(store -> components.withState(
@@ -27,8 +29,11 @@ record SourceContent(MoveSource source, AppIdentity app, MoveComponents componen
     }
 
     private Mono<Boolean> hasEvents(BacklogSource broker, Set<String> topics) {
+        Flux<String> subscribed = topics.isEmpty() ? Flux.empty() : broker.topics("");
         return broker.topicsOnServer()
-                .any(topics::contains)
+                .filter(topics::contains)
+                .concatWith(subscribed)
+                .hasElements()
                 .concatWith(EventCopy.hasMessages(broker, app))
                 .hasElement(true);
     }

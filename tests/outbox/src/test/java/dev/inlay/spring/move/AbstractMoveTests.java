@@ -37,7 +37,7 @@ abstract class AbstractMoveTests {
     static final Duration HOUR = Duration.ofHours(1);
     static final TaskOptions LATER = TaskOptions.after(Duration.ofDays(1));
     static final String STATE_IN_REDIS = "inlay.components.statestore.type=state.redis";
-    static final String WITHOUT_MOVE = "inlay.cluster.move-from=none";
+    static final String WITHOUT_MOVE = "inlay.cluster.ignore-data-in=file";
     static final Executor NEW_THREAD = task -> new Thread(task).start();
 
     /** Ends with the JVM. */

@@ -1,5 +1,6 @@
 package dev.inlay.spring.move;
 
+import java.time.Instant;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
@@ -108,6 +109,8 @@ class AutomaticClusterTests extends AbstractMoveTests {
         }
         assertThat(runs("event")).containsExactly("event 0", "event 1");
         assertRefused(() -> start(Stream.of()), "has been moved into a cluster");
+        start(database.dataSource(), DEPLOYED).close();
+        assertRefused(() -> start(server.create().dataSource(), DEPLOYED), "not into this database", "move-from=file");
         try (Shop inAnotherDatabase = start(server.create().dataSource())) {
             assertThat(inAnotherDatabase.state().get("cart", String.class)).isEmpty();
         }
@@ -123,9 +126,9 @@ class AutomaticClusterTests extends AbstractMoveTests {
         try (Shop production = startOn(otherHome, database.dataSource())) {
             production.state().save("cart", "tea");
             assertRefused(
-                    () -> start(database.dataSource()), stateFile().toString(), "move-from=file", "move-from=none");
+                    () -> start(database.dataSource()), stateFile().toString(), "move-from=file", WITHOUT_MOVE);
         }
-        assertRefused(() -> start(database.dataSource()), stateFile().toString(), "move-from=file", "move-from=none");
+        assertRefused(() -> start(database.dataSource()), stateFile().toString(), "move-from=file", WITHOUT_MOVE);
 
         start(database.dataSource(), WITHOUT_MOVE).close();
         assertThat(database.count("inlay_cluster_documents where name like 'move/%'"))
@@ -169,6 +172,8 @@ class AutomaticClusterTests extends AbstractMoveTests {
         assertRefused(
                 () -> start(database.dataSource(), redis), "has data in the application's Redis", "move-from=redis");
 
+        assertRefused(() -> start(Stream.concat(database.dataSource(), Stream.of(WITHOUT_MOVE)), redis), "ignore-data-in=redis");
+
         start(Stream.concat(database.dataSource(), Stream.of("inlay.cluster.move-from=redis")), redis)
                 .close();
         try (Shop member = start(database.dataSource(), redis)) {
@@ -211,7 +216,7 @@ class AutomaticClusterTests extends AbstractMoveTests {
 
         assertRefused(() -> start(Source.REDIS.connection()), "set inlay.state.path=" + stateFile());
         assertRefused(
-                () -> start(Source.CLUSTER_IN_REDIS.properties()), stateFile().toString(), "move-from=none");
+                () -> start(Source.CLUSTER_IN_REDIS.properties()), stateFile().toString(), WITHOUT_MOVE);
 
         try (Shop kept = start(Source.REDIS.connection(), "inlay.state.path=" + stateFile())) {
             assertThat(kept.state().get("cart", String.class)).contains("tea");
@@ -232,7 +237,20 @@ class AutomaticClusterTests extends AbstractMoveTests {
 
         try (Shop member = start(database.dataSource(), "inlay.pubsub.embedded=true", "shop.listens=false")) {
             member.events().publish("pubsub", "orders", new MovingShop.Placed(1));
-            await().atMost(LIMIT).until(() -> SqliteFiles.hasWaitingMessages(eventFile(), "billing"));
+            await().atMost(LIMIT).until(() -> SqliteFiles.hasWaitingMessages(eventFile(), "billing", Instant.EPOCH));
         }
+    }
+
+    @Test
+    void aSubscriberIsToldOfAPublisherThatStillUsesTheFile() {
+        Database database = Server.POSTGRESQL.create();
+        leaveEvents(Source.FILE, 0, 1);
+        start(database.dataSource()).close();
+        start(database.dataSource()).close();
+        try (Shop other = start(Stream.of(), "spring.application.name=billing", "shop.listens=false")) {
+            other.events().publish("pubsub", "orders", new MovingShop.Placed(1));
+        }
+
+        assertRefused(() -> start(database.dataSource()), "Another application publishes", "inlay.pubsub.embedded=true");
     }
 }

@@ -102,7 +102,7 @@ class ClusterSettingsTests {
                 .withPropertyValues(
                         "spring.data.redis.host=redis.invalid",
                         "spring.main.cloud-platform=kubernetes",
-                        "inlay.cluster.move-from=none")
+                        "inlay.cluster.ignore-data-in=redis")
                 .run(context -> {
                     assertThat(components(context))
                             .containsExactlyInAnyOrder(
@@ -169,7 +169,7 @@ class ClusterSettingsTests {
                 .withPropertyValues(
                         "spring.data.redis.host=redis.invalid",
                         "inlay.components.statestore.type=state.redis",
-                        "inlay.cluster.move-from=none")
+                        "inlay.cluster.ignore-data-in=redis")
                 .run(context -> assertThat(components(context)).contains("statestore (state.redis/v1)"));
     }
 

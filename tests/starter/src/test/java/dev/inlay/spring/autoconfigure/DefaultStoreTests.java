@@ -1,5 +1,6 @@
 package dev.inlay.spring.autoconfigure;
 
+import org.springframework.web.bind.annotation.RequestMapping;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
@@ -337,6 +338,9 @@ class DefaultStoreTests {
 
     record Orders(ObjectProvider<BlockingPublishClient> events) {}
 
+    @RequestMapping("/dapr/subscribe")
+    record Subscriber() {}
+
     record Imports(LockClient locks) {}
 
     @Test
@@ -353,7 +357,7 @@ class DefaultStoreTests {
     }
 
     @ParameterizedTest
-    @ValueSource(classes = {Carts.class, Orders.class, Imports.class})
+    @ValueSource(classes = {Carts.class, Orders.class, Subscriber.class, Imports.class})
     void aDeployedApplicationThatStoresWithoutADatabaseIsToldALineThatLetsItStart(Class<?> bean) {
         for (String platform : List.of("spring.main.cloud-platform=kubernetes", "DYNO=web.1", "K_SERVICE=shop")) {
             ApplicationContextRunner deployed =

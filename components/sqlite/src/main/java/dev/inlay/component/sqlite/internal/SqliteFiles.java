@@ -1,5 +1,6 @@
 package dev.inlay.component.sqlite.internal;
 
+import java.time.Instant;
 import dev.inlay.component.sqlite.SqliteAddress;
 import dev.inlay.internal.sql.Session;
 import dev.inlay.jni.internal.SqliteLibrary;
@@ -42,12 +43,13 @@ public final class SqliteFiles {
         }
     }
 
-    /** Whether the file of a broker has messages for a consumer group. False if it cannot be read. */
-    public static boolean hasWaitingMessages(Path file, String group) {
+    /** Whether the file of a broker has messages for a consumer group that were published since a time. False if it cannot be read. */
+    public static boolean hasWaitingMessages(Path file, String group, Instant since) {
         String sql = "SELECT 1 FROM consumer_groups g WHERE g.name = ?"
-                + " AND EXISTS (SELECT 1 FROM deliveries d WHERE d.topic = g.topic AND d.name = g.name) LIMIT 1";
+                + " AND EXISTS (SELECT 1 FROM deliveries d JOIN messages m ON m.id = d.message"
+ + " WHERE d.topic = g.topic AND d.name = g.name AND m.published >= ?) LIMIT 1";
         try (Connection connection = connectToRead(file)) {
-            return !new Session(connection).query(sql, row -> true, group).isEmpty();
+            return !new Session(connection).query(sql, row -> true, group, since.toEpochMilli()).isEmpty();
         } catch (SQLException e) {
             return false;
         }

@@ -43,7 +43,7 @@ public final class DataSourceBeans {
             "org.postgresql.ds.PGSimpleDataSource");
 
     private static final Logger LOG = LoggerFactory.getLogger(DataSourceBeans.class);
-    private static final String CURE =
+    public static final String CURE =
             "(cure: put @InlayDataSource on the one DataSource bean whose database Inlay is to use)";
 
     private final ApplicationContext context;

@@ -135,8 +135,9 @@ class ActorBlockTests {
     }
 
     private static void assertFails(ActorError code, ThrowingCallable call) {
-        assertThatExceptionOfType(InlayException.class).isThrownBy(call).satisfies(error -> assertThat(error.code())
-                .isEqualTo(code));
+        assertThatExceptionOfType(InlayException.class)
+                .isThrownBy(call)
+                .satisfies(error -> assertThat(error.code()).isEqualTo(code));
     }
 
     @Test
@@ -206,8 +207,9 @@ class ActorBlockTests {
     void stateIsKeptUnderTheKeysOfDapr() {
         InlayRuntime runtime = start(CONFIGURATION);
         RawActorClient actors = runtime.client(RawActorClient.class);
-        methods.put("add", request -> actors.changeState(ACTOR, List.of(set("total", "7")))
-                .thenReturn(response(200, "")));
+        methods.put(
+                "add",
+                request -> actors.changeState(ACTOR, List.of(set("total", "7"))).thenReturn(response(200, "")));
         invoke(runtime, ACTOR, "add").block(LIMIT);
 
         assertThat(store.text("shop||Cart||42||total")).isEqualTo("7");
@@ -238,9 +240,10 @@ class ActorBlockTests {
         actors.changeState(ACTOR, List.of(set("total", "7", etag))).block(LIMIT);
         assertThat(store.text("shop||Cart||42||total")).isEqualTo("7");
 
-        assertFails(ActorError.STATE_SAVE, () -> actors.changeState(
-                        ACTOR, List.of(set("other", "1"), set("total", "8", etag)))
-                .block(LIMIT));
+        assertFails(
+                ActorError.STATE_SAVE,
+                () -> actors.changeState(ACTOR, List.of(set("other", "1"), set("total", "8", etag)))
+                        .block(LIMIT));
         assertThat(store.text("shop||Cart||42||total")).isEqualTo("7");
         assertThat(store.text("shop||Cart||42||other")).isNull();
     }
@@ -248,8 +251,9 @@ class ActorBlockTests {
     @Test
     void stateCanBeChangedOnlyWhereTheActorIsActive() {
         RawActorClient actors = start(CONFIGURATION).client(RawActorClient.class);
-        assertFails(ActorError.INSTANCE_MISSING, () -> actors.changeState(ACTOR, List.of(set("total", "7")))
-                .block(LIMIT));
+        assertFails(
+                ActorError.INSTANCE_MISSING,
+                () -> actors.changeState(ACTOR, List.of(set("total", "7"))).block(LIMIT));
     }
 
     @Test
@@ -280,9 +284,11 @@ class ActorBlockTests {
         increment(second);
 
         Sinks.Empty<Void> begin = Sinks.empty();
-        methods.put("write", request -> begin.asMono()
-                .then(first.client(RawActorClient.class).changeState(ACTOR, List.of(set("total", "7"))))
-                .thenReturn(response(200, "")));
+        methods.put(
+                "write",
+                request -> begin.asMono()
+                        .then(first.client(RawActorClient.class).changeState(ACTOR, List.of(set("total", "7"))))
+                        .thenReturn(response(200, "")));
         Mono<String> lost = invoke(first, ACTOR, "write").cache();
         lost.subscribe(null, error -> {});
         Mono<String> waiting = invoke(first, ACTOR, "add").cache();
@@ -295,11 +301,14 @@ class ActorBlockTests {
     /** Reads and writes as an actor does that has no memory of its own. */
     private void increment(InlayRuntime runtime) {
         RawActorClient actors = runtime.client(RawActorClient.class);
-        methods.put("increment", request -> actors.getState(ACTOR, "total")
-                .map(stored -> new String(stored.value().bytes(), StandardCharsets.UTF_8))
-                .defaultIfEmpty("0")
-                .flatMap(total -> actors.changeState(ACTOR, List.of(set("total", "" + (Integer.parseInt(total) + 1)))))
-                .thenReturn(response(200, "")));
+        methods.put(
+                "increment",
+                request -> actors.getState(ACTOR, "total")
+                        .map(stored -> new String(stored.value().bytes(), StandardCharsets.UTF_8))
+                        .defaultIfEmpty("0")
+                        .flatMap(total ->
+                                actors.changeState(ACTOR, List.of(set("total", "" + (Integer.parseInt(total) + 1)))))
+                        .thenReturn(response(200, "")));
         invoke(runtime, ACTOR, "increment").block(LIMIT);
     }
 
@@ -326,10 +335,12 @@ class ActorBlockTests {
         InlayRuntime runtime = start(CONFIGURATION);
         RawActorClient actors = runtime.client(RawActorClient.class);
         Sinks.One<String> received = Sinks.one();
-        methods.put("expire", request -> request.body().toBytes(1 << 20).map(body -> {
-            received.tryEmitValue(new String(body, StandardCharsets.UTF_8));
-            return response(200, "");
-        }));
+        methods.put(
+                "expire",
+                request -> request.body().toBytes(1 << 20).map(body -> {
+                    received.tryEmitValue(new String(body, StandardCharsets.UTF_8));
+                    return response(200, "");
+                }));
         JobKey key = new JobKey(JobTarget.actor("Cart", "42"), "expire");
         JobData data = ReminderData.ofJson("{\"reason\":7}".getBytes(StandardCharsets.UTF_8));
         actors.createReminder(new Job(key, null, "10ms", null, null, data, null), true)
@@ -337,8 +348,9 @@ class ActorBlockTests {
 
         assertThat(received.asMono().block(LIMIT)).contains("\"data\":{\"reason\":7}");
         assertThat(requests).containsExactly("PUT actors/Cart/42/method/remind/expire");
-        assertFails(ActorError.REMINDER_NON_HOSTED, () -> actors.deleteReminder(new ActorKey("Basket", "1"), "any")
-                .block(LIMIT));
+        assertFails(
+                ActorError.REMINDER_NON_HOSTED,
+                () -> actors.deleteReminder(new ActorKey("Basket", "1"), "any").block(LIMIT));
     }
 
     @Test
@@ -531,10 +543,12 @@ class ActorBlockTests {
     @Test
     void anUnknownTypeIsReported() {
         InlayRuntime runtime = start(CONFIGURATION);
-        assertFails(ActorError.TYPE_RESERVED, () -> invoke(runtime, new ActorKey("dapr.internal.x", "1"), "m")
-                .block(LIMIT));
-        assertFails(ActorError.NO_ADDRESS, () -> invoke(runtime, new ActorKey("Basket", "1"), "m")
-                .block(LIMIT));
+        assertFails(
+                ActorError.TYPE_RESERVED,
+                () -> invoke(runtime, new ActorKey("dapr.internal.x", "1"), "m").block(LIMIT));
+        assertFails(
+                ActorError.NO_ADDRESS,
+                () -> invoke(runtime, new ActorKey("Basket", "1"), "m").block(LIMIT));
     }
 
     @Test

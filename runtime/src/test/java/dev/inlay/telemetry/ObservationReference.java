@@ -35,7 +35,7 @@ final class ObservationReference {
             | `inlay.triggers.failed` | counter | `kind` | [Triggers that have used up their attempts](../jobs.md#failed-triggers). The kind is `job` or `reminder`. Both series exist from the start. |
             | `inlay.pubsub.dead.letters` | counter | `component`, `operation` | Events that Inlay has published to a dead letter topic. The operation is the topic of the subscription. Events that a broker moves to its own dead letter queue are not counted. |
             | `inlay.bindings.dead.letters` | counter | `component` | Events of an input binding that Inlay has sent to its `deadLetterBinding`. |
-            | `inlay.cluster.lease` | gauge | | 1 while the replica holds its lease in the cluster, and otherwise 0. It exists from the start if `inlay.cluster.store` is set. |
+            | `inlay.cluster.lease` | gauge | | 1 while the replica holds its lease in the cluster, and otherwise 0. It exists from the start of a member. |
             | `inlay.cluster.members` | gauge | | The instances of all applications in the member list that the replica has last read. It exists together with the previous gauge. |
             | `inlay.cluster.warnings` | gauge | | The problems that the replica has with its cluster. |
             | `inlay.pubsub.backlog` | gauge | | The events that wait in the subscription with the largest backlog, for all replicas together. It is `NaN` if no broker reports a backlog. |

@@ -74,7 +74,7 @@ class PlannerTests {
                 .containsEntry("INLAY_API_METRICS_PORT", "9090")
                 .containsEntry("DAPR_INTERNAL_GRPC_PORT", "0")
                 .containsEntry("INLAY_DEVELOPMENT", "true")
-.hasSize(19);
+                .hasSize(19);
     }
 
     @Test

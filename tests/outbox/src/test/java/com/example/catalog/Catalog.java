@@ -1,9 +1,9 @@
 package com.example.catalog;
 
-import org.springframework.scheduling.annotation.EnableScheduling;
 import dev.inlay.invoke.InvokeClient;
 import org.springframework.beans.factory.annotation.Autowired;
 import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
+import org.springframework.scheduling.annotation.EnableScheduling;
 
 /** Has a DataSource, and no bean that stores anything. Its package has no actor or workflow. */
 @EnableAutoConfiguration(

@@ -1,6 +1,5 @@
 package dev.inlay.spring.autoconfigure;
 
-import dev.inlay.spring.InlayProperties.Cluster.FormerStore;
 import dev.inlay.InlayRuntime;
 import dev.inlay.InlayRuntimes;
 import dev.inlay.cluster.ClusterSettings;
@@ -13,6 +12,7 @@ import dev.inlay.component.internal.PostgresUrl;
 import dev.inlay.component.redis.RedisConnectionSettings;
 import dev.inlay.internal.sql.SqlProduct;
 import dev.inlay.spring.InlayProperties;
+import dev.inlay.spring.InlayProperties.Cluster.FormerStore;
 import dev.inlay.spring.InlayProperties.Cluster.Store;
 import dev.inlay.state.internal.InProcessStores;
 import java.time.Duration;
@@ -213,7 +213,9 @@ final class ClusterConfigurer {
             return;
         }
         Set<FormerStore> ignored = properties.cluster().ignoreDataIn();
-        if (!ignored.contains(FormerStore.REDIS) && hasRedis() && (components.store() != Store.REDIS || hasField("redisHost"))) {
+        if (!ignored.contains(FormerStore.REDIS)
+                && hasRedis()
+                && (components.store() != Store.REDIS || hasField("redisHost"))) {
             move.requireEmptyRedis(choice, mapper.isClusterMember());
         }
         if (!ignored.contains(FormerStore.FILE)) {

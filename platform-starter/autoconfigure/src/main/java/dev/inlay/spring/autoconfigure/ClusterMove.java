@@ -58,7 +58,8 @@ record ClusterMove(
                 : "";
         String cure = components.store() == Store.REDIS
                 ? "To keep using that Redis, remove inlay.cluster.metadata.redisHost."
-                : move + "To keep using Redis, set inlay.cluster.store=redis, or only for events inlay.components.pubsub.type=pubsub.redis.";
+                : move
+                        + "To keep using Redis, set inlay.cluster.store=redis, or only for events inlay.components.pubsub.type=pubsub.redis.";
         dataMove(former.inRedis(true), MovePlan.Request.NONE)
                 .requireEmptyServer(
                         choice.isAutomatic() ? choice.use().eventConstants() : Set.of(),

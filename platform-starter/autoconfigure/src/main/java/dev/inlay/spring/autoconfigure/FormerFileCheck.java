@@ -1,11 +1,11 @@
 package dev.inlay.spring.autoconfigure;
 
-import dev.inlay.cluster.internal.move.DataMove;
-import dev.inlay.spring.InlayProperties.Cluster.FormerStore;
 import dev.inlay.InlayRuntime;
 import dev.inlay.cluster.internal.move.DataLocationException;
+import dev.inlay.cluster.internal.move.DataMove;
 import dev.inlay.component.ComponentManifest;
 import dev.inlay.component.ResourceSource;
+import dev.inlay.spring.InlayProperties.Cluster.FormerStore;
 import java.nio.file.Path;
 import java.util.Map;
 

@@ -19,7 +19,6 @@ import dev.inlay.state.StoredValue;
 import dev.inlay.workflow.internal.LazyWorkflows;
 import java.time.Duration;
 import java.util.List;
-import java.util.Optional;
 import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -121,8 +120,8 @@ final class RenameCheck implements SmartLifecycle {
         return new DataLocationException(
                 "This application has stored its data under the app id '" + String.join("' or '", former)
                         + "', and would not find it under its new name '" + present + "'.",
-                "To keep the data, set inlay.app-id=" + String.join(" or ", former) + ".\nTo run a separate application, set inlay.app-id="
-                        + present + ".");
+                "To keep the data, set inlay.app-id=" + String.join(" or ", former)
+                        + ".\nTo run a separate application, set inlay.app-id=" + present + ".");
     }
 
     private static List<String> read(StateStore store, String key) {

@@ -1,8 +1,5 @@
 package dev.inlay.spring.autoconfigure;
 
-import dev.inlay.component.ResourceKind;
-import java.util.EnumSet;
-import java.util.Set;
 import dev.inlay.InlayRuntime;
 import dev.inlay.InlayRuntimes;
 import dev.inlay.RuntimeOptions;
@@ -12,6 +9,7 @@ import dev.inlay.component.ComponentManifest;
 import dev.inlay.component.ComponentMetadata;
 import dev.inlay.component.Manifests;
 import dev.inlay.component.MetadataItem;
+import dev.inlay.component.ResourceKind;
 import dev.inlay.component.ResourceSource;
 import dev.inlay.lock.LockBlock;
 import dev.inlay.lock.internal.LazyLockStore;
@@ -23,8 +21,10 @@ import dev.inlay.state.internal.InProcessStores;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.EnumSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;

@@ -1,18 +1,16 @@
 package dev.inlay.spring.autoconfigure;
 
 import dev.inlay.InlayRuntime;
-import org.springframework.context.ApplicationContext;
 import dev.inlay.actor.typed.ActorClass;
 import dev.inlay.internal.bytecode.ClassFiles;
 import dev.inlay.spring.internal.workflow.WorkflowType;
 import java.io.IOException;
-import java.util.EnumSet;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.Stream;
 import org.springframework.beans.factory.CannotLoadBeanClassException;
-import org.springframework.beans.factory.ListableBeanFactory;
+import org.springframework.context.ApplicationContext;
 import org.springframework.core.NativeDetector;
 import org.springframework.util.ClassUtils;
 
@@ -89,8 +87,9 @@ record StorageUse(Set<Kind> kinds, Set<String> eventConstants) {
             return;
         }
         List<String> constants = ClassFiles.constantsOf(type);
-        List<String> ofInlay =
-                constants.stream().filter(each -> each.contains("dev/inlay/") || each.contains("dapr/")).toList();
+        List<String> ofInlay = constants.stream()
+                .filter(each -> each.contains("dev/inlay/") || each.contains("dapr/"))
+                .toList();
         Stream.of(Kind.values())
                 .filter(kind -> ofInlay.stream().anyMatch(kind::isIn))
                 .forEach(kinds::add);

@@ -1,13 +1,9 @@
 package dev.inlay.spring.autoconfigure;
 
-import java.util.stream.Stream;
-import java.util.function.Predicate;
-import dev.inlay.error.ErrorMessages;
-import java.util.stream.Collectors;
-import org.springframework.jndi.JndiObjectFactoryBean;
 import dev.inlay.cluster.internal.move.DataLocationException;
 import dev.inlay.component.AppIdentity;
 import dev.inlay.component.InvalidComponentException;
+import dev.inlay.error.ErrorMessages;
 import dev.inlay.internal.sql.SqlProduct;
 import dev.inlay.spring.Deployment;
 import dev.inlay.spring.InlayProperties;
@@ -15,11 +11,15 @@ import dev.inlay.spring.InlayProperties.Cluster.Store;
 import dev.inlay.spring.internal.LateLookup;
 import dev.inlay.spring.internal.datasource.DataSourceBeans;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.springframework.beans.BeansException;
 import org.springframework.context.ApplicationContext;
 import org.springframework.core.env.Environment;
+import org.springframework.jndi.JndiObjectFactoryBean;
 import org.springframework.util.ClassUtils;
 
 /** Decides whether the application forms a cluster, and whether local files may be its default stores. */

@@ -5,6 +5,8 @@ import dev.inlay.internal.bytecode.MethodCode;
 import dev.inlay.internal.bytecode.MethodRef;
 import dev.inlay.job.BlockingJobClient;
 import dev.inlay.job.JobClient;
+import dev.inlay.pubsub.BlockingPublishClient;
+import dev.inlay.pubsub.PublishClient;
 import dev.inlay.spring.lifecycle.OutboxLifecycle;
 import dev.inlay.workflow.BlockingWorkflowClient;
 import dev.inlay.workflow.WorkflowClient;
@@ -21,17 +23,22 @@ import org.springframework.context.ApplicationListener;
 import org.springframework.context.event.ContextRefreshedEvent;
 
 /**
- * Fails the start of an application that changes named jobs or calls workflows, but lacks the table of the outbox, as with Flyway. Those
+ * Fails the start of an application that publishes, changes named jobs or calls workflows, but lacks the table of the outbox, as with Flyway. Those
  * calls would fail in each transaction. Tasks have the same client and may need no outbox, so only the class files show the difference.
  */
 record OutboxTableCheck(ConfigurableListableBeanFactory beans, OutboxLifecycle lifecycle, boolean isIsolated)
         implements ApplicationListener<ContextRefreshedEvent> {
 
-    private static final Set<Class<?>> CLIENTS =
-            Set.of(JobClient.class, BlockingJobClient.class, WorkflowClient.class, BlockingWorkflowClient.class);
+    private static final Set<Class<?>> CLIENTS = Set.of(
+            JobClient.class,
+            BlockingJobClient.class,
+            WorkflowClient.class,
+            BlockingWorkflowClient.class,
+            PublishClient.class,
+            BlockingPublishClient.class);
 
     private static final Pattern STORED_CALL = Pattern.compile(
-            "(Blocking)?(JobClient\\.(schedule|scheduleIfAbsent|delete|deleteAll)|WorkflowClient\\.(start|signal|signalWithStart|cancel))");
+            "(Blocking)?(PublishClient\\.publish\\w*|JobClient\\.(schedule|scheduleIfAbsent|delete|deleteAll)|WorkflowClient\\.(start|signal|signalWithStart|cancel))");
 
     @Override
     public void onApplicationEvent(ContextRefreshedEvent event) {

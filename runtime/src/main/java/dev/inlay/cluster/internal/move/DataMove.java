@@ -128,7 +128,9 @@ public final class DataMove {
                 return records.requireNoMove().then(unlessMoved(records, move));
             }
             if (last.phase() != Phase.MOVED) {
-                boolean isElsewhere = source.isMarkedAsMoved() && plan.request() == MovePlan.Request.NONE && last.phase() == Phase.NONE;
+                boolean isElsewhere = source.isMarkedAsMoved()
+                        && plan.request() == MovePlan.Request.NONE
+                        && last.phase() == Phase.NONE;
                 return isElsewhere ? Mono.error(this::movedElsewhere) : move.apply(last);
             }
             return Mono.zip(content.hasOtherStateFile(last), hasUnreadEvents(last))
@@ -160,7 +162,8 @@ public final class DataMove {
 
     private DataLocationException movedElsewhere() {
         return new DataLocationException(
-                "The data in " + source.name() + " has been moved, but not into this database, or the database was restored since.",
+                "The data in " + source.name()
+                        + " has been moved, but not into this database, or the database was restored since.",
                 "To move it again, stop all instances, and start with inlay.cluster.move-from=file.\n" + IGNORE_FILE);
     }
 

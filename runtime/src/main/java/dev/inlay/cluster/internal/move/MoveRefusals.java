@@ -38,8 +38,8 @@ record MoveRefusals(MovePlan plan, MoveComponents components, RunningInstances r
         return new DataLocationException(
                 "This application has data in " + plan.source().name()
                         + ", and has run in this database without that data.",
-                "To add that data, stop all instances, and start with inlay.cluster.move-from=file."
-                        + "\n" + DataMove.IGNORE_FILE);
+                "To add that data, stop all instances, and start with inlay.cluster.move-from=file." + "\n"
+                        + DataMove.IGNORE_FILE);
     }
 
     /** Moves with and without state have their {@link Marks} in different places. */

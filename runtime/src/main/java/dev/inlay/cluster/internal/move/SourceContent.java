@@ -1,6 +1,5 @@
 package dev.inlay.cluster.internal.move;
 
-import reactor.core.publisher.Flux;
 import dev.inlay.cluster.internal.RunningInstances;
 import dev.inlay.component.AppIdentity;
 import dev.inlay.component.ComponentManifest;
@@ -8,6 +7,7 @@ import dev.inlay.pubsub.MessageBroker;
 import dev.inlay.pubsub.internal.BacklogSource;
 import dev.inlay.time.TimeSource;
 import java.util.Set;
+import reactor.core.publisher.Flux;
 import reactor.core.publisher.Mono;
 
 /** Reads whether a {@link MoveSource} has data that the cluster lacks. */

@@ -1,6 +1,5 @@
 package dev.inlay.spring.move;
 
-import java.time.Instant;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
@@ -12,6 +11,7 @@ import dev.inlay.state.StateStoreException;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
@@ -125,8 +125,7 @@ class AutomaticClusterTests extends AbstractMoveTests {
 
         try (Shop production = startOn(otherHome, database.dataSource())) {
             production.state().save("cart", "tea");
-            assertRefused(
-                    () -> start(database.dataSource()), stateFile().toString(), "move-from=file", WITHOUT_MOVE);
+            assertRefused(() -> start(database.dataSource()), stateFile().toString(), "move-from=file", WITHOUT_MOVE);
         }
         assertRefused(() -> start(database.dataSource()), stateFile().toString(), "move-from=file", WITHOUT_MOVE);
 
@@ -172,7 +171,9 @@ class AutomaticClusterTests extends AbstractMoveTests {
         assertRefused(
                 () -> start(database.dataSource(), redis), "has data in the application's Redis", "move-from=redis");
 
-        assertRefused(() -> start(Stream.concat(database.dataSource(), Stream.of(WITHOUT_MOVE)), redis), "ignore-data-in=redis");
+        assertRefused(
+                () -> start(Stream.concat(database.dataSource(), Stream.of(WITHOUT_MOVE)), redis),
+                "ignore-data-in=redis");
 
         start(Stream.concat(database.dataSource(), Stream.of("inlay.cluster.move-from=redis")), redis)
                 .close();
@@ -251,6 +252,7 @@ class AutomaticClusterTests extends AbstractMoveTests {
             other.events().publish("pubsub", "orders", new MovingShop.Placed(1));
         }
 
-        assertRefused(() -> start(database.dataSource()), "Another application publishes", "inlay.pubsub.embedded=true");
+        assertRefused(
+                () -> start(database.dataSource()), "Another application publishes", "inlay.pubsub.embedded=true");
     }
 }

@@ -211,7 +211,7 @@ abstract class TaskShops {
         home = Files.createTempDirectory("shops");
         postgres = EmbeddedPostgres.builder().setPGStartupWait(LIMIT).start();
         cluster = Shop.start("cluster", "--inlay.cluster.store=postgresql");
-        alone = Shop.start("alone");
+        alone = Shop.start("alone", "--inlay.cluster.store=none");
         cluster.inJpa(status -> cluster.send("first"));
         cluster.assertRuns("first");
         RUNS.clear();

@@ -1,6 +1,5 @@
 package dev.inlay.spring.autoconfigure;
 
-import org.springframework.web.bind.annotation.RequestMapping;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
@@ -53,6 +52,7 @@ import org.springframework.boot.test.system.CapturedOutput;
 import org.springframework.boot.test.system.OutputCaptureExtension;
 import org.springframework.core.NestedExceptionUtils;
 import org.springframework.data.redis.core.RedisOperations;
+import org.springframework.web.bind.annotation.RequestMapping;
 
 /** The state store of an application that configures none. */
 @ExtendWith(OutputCaptureExtension.class)

@@ -9,6 +9,8 @@ import java.lang.annotation.RetentionPolicy;
 @InlayTest(
         startTime = "2030-01-07T08:00:00Z",
         properties = {
+            // Some actors wait for ten minutes of retries.
+            "inlay.actors.call-timeout=0",
             "spring.main.web-application-type=none",
             "inlay.resources-paths=src/test/resources/virtual-time-policies.yaml",
             "spring.config.import=inlay:configuration:imported?prefix=imported.",

@@ -1,6 +1,5 @@
 package dev.inlay.component.sqlite.internal;
 
-import java.time.Instant;
 import dev.inlay.component.sqlite.SqliteAddress;
 import dev.inlay.internal.sql.Session;
 import dev.inlay.jni.internal.SqliteLibrary;
@@ -9,6 +8,7 @@ import java.sql.Connection;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Statement;
+import java.time.Instant;
 import java.util.List;
 import java.util.function.Predicate;
 import org.sqlite.SQLiteConfig;
@@ -47,9 +47,11 @@ public final class SqliteFiles {
     public static boolean hasWaitingMessages(Path file, String group, Instant since) {
         String sql = "SELECT 1 FROM consumer_groups g WHERE g.name = ?"
                 + " AND EXISTS (SELECT 1 FROM deliveries d JOIN messages m ON m.id = d.message"
- + " WHERE d.topic = g.topic AND d.name = g.name AND m.published >= ?) LIMIT 1";
+                + " WHERE d.topic = g.topic AND d.name = g.name AND m.published >= ?) LIMIT 1";
         try (Connection connection = connectToRead(file)) {
-            return !new Session(connection).query(sql, row -> true, group, since.toEpochMilli()).isEmpty();
+            return !new Session(connection)
+                    .query(sql, row -> true, group, since.toEpochMilli())
+                    .isEmpty();
         } catch (SQLException e) {
             return false;
         }

@@ -140,7 +140,7 @@ class TaskRulesTests {
 
         assertThat(calls).isEmpty();
         assertThat(names).map(jobs::status).extracting(JobStatus::state).containsOnly(JobStatus.State.DUE);
-        assertThat(log).contains("does not run that method", "cure: set inlay.cluster.store");
+        assertThat(log).contains("does not run that method", "cure: form a cluster with a worker");
     }
 
     @Test

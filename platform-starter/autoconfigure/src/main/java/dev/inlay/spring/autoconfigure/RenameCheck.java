@@ -53,8 +53,7 @@ final class RenameCheck implements SmartLifecycle {
         if (main == null
                 || properties.isolated()
                 || properties.kubernetes().enabled()
-                || choice.deployment().isTest()
-                || choice.use().storesNothing()) {
+                || choice.deployment().isTest()) {
             return;
         }
         InlayRuntime runtime = context.getBean(InlayRuntime.class);
@@ -65,7 +64,7 @@ final class RenameCheck implements SmartLifecycle {
         StateStore store = handle == null ? null : handle.ifReady();
         try {
             if (store != null) {
-                check(store, properties, runtime.app(), main.getName());
+                check(store, properties, choice, runtime.app(), main.getName());
             }
         } catch (DataLocationException refusal) {
             throw refusal;
@@ -74,11 +73,11 @@ final class RenameCheck implements SmartLifecycle {
         }
     }
 
-    private void check(StateStore store, InlayProperties properties, AppIdentity app, String main) {
+    private void check(StateStore store, InlayProperties properties, StoreChoice choice, AppIdentity app, String main) {
         String prefix = InternalActorTypes.PREFIX + "applications||" + app.namespaceOrDefault() + "/";
         String idsKey = prefix + "class/" + main;
         List<String> ids = read(store, idsKey);
-        if (ids.contains(app.appId())) {
+        if (ids.contains(app.appId()) || choice.use().storesNothing()) {
             return;
         }
         String classKey = prefix + "id/" + app.appId();

@@ -31,7 +31,17 @@ final class ComponentInitFailureAnalyzer extends AbstractFailureAnalyzer<Compone
             description.add("Address:   " + failure.address());
         }
         description.add("Cause:     " + (reason.getMessage() == null ? reason.toString() : reason.getMessage()));
-        return new FailureAnalysis(String.join("\n", description), action(failure, reason), failure);
+        String withoutCluster = failure.source().equals(ClusterDefaults.SOURCE) && isUnfit(reason)
+                ? "\nTo keep Inlay's data out of that database, set inlay.cluster.store=none."
+                : "";
+        return new FailureAnalysis(String.join("\n", description), action(failure, reason) + withoutCluster, failure);
+    }
+
+    /** Whether the database cannot hold a cluster, as opposed to being unreachable. */
+    private static boolean isUnfit(Throwable reason) {
+        return reason instanceof InvalidComponentException
+                || (NestedExceptionUtils.getMostSpecificCause(reason) instanceof SQLException sql
+                        && (NO_RIGHT.equals(sql.getSQLState()) || sql.getErrorCode() == MYSQL_NO_RIGHT));
     }
 
     private static String otherTableNames(ComponentInitException failure) {

@@ -131,7 +131,7 @@ final class TableAccess {
                 && ("42501".equals(cause.getSQLState()) || "25006".equals(cause.getSQLState()));
     }
 
-    /** A refusal may be due to the role or the isolation of one transaction.  The later transactions of its connection are asked again. */
+    /** A refusal may be due to the role or the isolation of one transaction. The later transactions of its connection are asked again. */
     private void remember(Object connection, Optional<String> name) {
         if (name.isPresent() || !condition.equals(FOR_RESULTS)) {
             names.put(connection, name);

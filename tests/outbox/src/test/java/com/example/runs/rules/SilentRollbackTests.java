@@ -3,7 +3,6 @@ package com.example.runs.rules;
 import static com.example.runs.Instance.eventually;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
-import static org.assertj.core.api.Assertions.catchThrowable;
 
 import com.example.runs.Instance;
 import com.example.runs.Notes;
@@ -123,8 +122,8 @@ class SilentRollbackTests {
                 Script.run(discarding.id());
                 throw new DropEventException("not for us");
             });
-            Script catching =
-                    Script.of((id, run) -> catchThrowable(() -> app.notes().query("SELECT 1 / 0")));
+            Script catching = Script.of((id, run) ->
+                    assertThatThrownBy(() -> app.notes().query("SELECT 1 / 0")).isNotNull());
             Script committing = Script.of(app.notes()::add);
 
             assertThatThrownBy(() -> routes.receive(discarding.id())).hasMessageContaining("marked rollback-only");

@@ -8,8 +8,11 @@ import java.io.IOException;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
+import org.springframework.beans.factory.BeanFactory;
 import org.springframework.beans.factory.CannotLoadBeanClassException;
+import org.springframework.boot.autoconfigure.AutoConfigurationPackages;
 import org.springframework.context.ApplicationContext;
 import org.springframework.core.NativeDetector;
 import org.springframework.util.ClassUtils;
@@ -51,14 +54,17 @@ record StorageUse(Set<Kind> kinds, Set<String> eventConstants) {
         if (NativeDetector.inNativeImage()) {
             use.kinds.add(Kind.UNKNOWN);
         }
+        BeanFactory factory = beans.getAutowireCapableBeanFactory();
+        List<String> own = AutoConfigurationPackages.has(factory) ? AutoConfigurationPackages.get(factory) : List.of();
         Set<Class<?>> seen = new HashSet<>();
+        Predicate<Class<?>> isDue = type -> !isOfLibrary(type, own) && seen.add(type);
         for (String name : beans.getBeanDefinitionNames()) {
             try {
                 Class<?> type = beans.getType(name, false);
                 if (type == ActorClass.class || type == WorkflowType.class) {
                     use.kinds.add(Kind.BACKGROUND);
                 } else if (type != null && !isOfInlay(name, type)) {
-                    use.read(ClassUtils.getUserClass(type), seen);
+                    use.read(ClassUtils.getUserClass(type), isDue);
                 }
             } catch (LinkageError | CannotLoadBeanClassException optionalLibrary) {
                 // A bean that is never created may refer to classes that are missing.
@@ -82,8 +88,14 @@ record StorageUse(Set<Kind> kinds, Set<String> eventConstants) {
                                 .anyMatch(own -> own.getProtectionDomain().equals(type.getProtectionDomain())));
     }
 
-    private void read(Class<?> type, Set<Class<?>> seen) throws IOException {
-        if (LIBRARIES.stream().anyMatch(type.getName()::startsWith) || !seen.add(type)) {
+    /** Spring's own samples are in its package. */
+    private static boolean isOfLibrary(Class<?> type, List<String> ownPackages) {
+        return LIBRARIES.stream().anyMatch(type.getName()::startsWith)
+                && ownPackages.stream().noneMatch(own -> type.getName().startsWith(own + "."));
+    }
+
+    private void read(Class<?> type, Predicate<Class<?>> isDue) throws IOException {
+        if (!isDue.test(type)) {
             return;
         }
         List<String> constants = ClassFiles.constantsOf(type);
@@ -97,10 +109,10 @@ record StorageUse(Set<Kind> kinds, Set<String> eventConstants) {
             eventConstants.addAll(constants);
         }
         for (Class<?> implemented : type.getInterfaces()) {
-            read(implemented, seen);
+            read(implemented, isDue);
         }
         if (type.getSuperclass() != null) {
-            read(type.getSuperclass(), seen);
+            read(type.getSuperclass(), isDue);
         }
     }
 

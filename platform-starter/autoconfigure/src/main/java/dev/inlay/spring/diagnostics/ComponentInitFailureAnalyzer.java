@@ -75,7 +75,7 @@ final class ComponentInitFailureAnalyzer extends AbstractFailureAnalyzer<Compone
                 return "Add Inlay's migration, classpath:db/inlay/mysql, to Flyway or Liquibase, and grant the rights on its tables (see docs/mysql.md).";
             }
             if (NO_RIGHT.equals(state)) {
-                return "Add Inlay's migration, classpath:db/inlay/postgresql, to Flyway or Liquibase, and grant the rights on its tables (see docs/cluster.md)."
+                return "Add Inlay's migration, classpath:db/inlay/postgresql, to Flyway or Liquibase, or run its file with psql, and grant the rights on its tables (see docs/postgresql.md)."
                         + "\nThe schema of the migration must be in the search path of the application's connections, as with spring.datasource.hikari.schema.";
             }
             if (PostgresProbes.READ_ONLY.equals(state) || code == MySqlProbes.READ_ONLY) {

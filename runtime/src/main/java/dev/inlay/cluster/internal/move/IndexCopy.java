@@ -23,7 +23,10 @@ record IndexCopy(StateStore source, StateStore target) {
     private static final Logger LOG = LoggerFactory.getLogger(DataMove.class);
 
     Mono<Void> copy(CopyContext context) {
-        return open(source, context)
+        // The file of an application without workflows has no index, and cannot get one while it is read.
+        return StateKeys.beginningWith(source, context.keys().workflow(""))
+                .next()
+                .flatMap(workflow -> open(source, context))
                 .flatMapMany(from -> open(target, context).flatMapMany(to -> replace(from, to, false, context)))
                 .doOnNext(count -> context.counts().add(MoveCounts.Kind.WORKFLOWS, count))
                 .then();

@@ -262,7 +262,7 @@ final class MoveAttempt {
     private void logEnd() {
         LOG.info("Moved the data from {} into the cluster, and left it there, too. {}", source.name(), counts.moved());
         MoveSource.EventFile events = source.events();
-        if (events != null && events.changed() == null) {
+        if (events != null && events.changed() == null && source.file() == null) {
             LOG.info(
                     "This instance does not have {}. An instance that has it moves its events when it starts",
                     events.name());

@@ -43,6 +43,8 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.springframework.beans.factory.ObjectProvider;
+import org.springframework.beans.factory.support.BeanDefinitionRegistry;
+import org.springframework.boot.autoconfigure.AutoConfigurationPackages;
 import org.springframework.boot.autoconfigure.AutoConfigurations;
 import org.springframework.boot.autoconfigure.ssl.SslAutoConfiguration;
 import org.springframework.boot.test.context.FilteredClassLoader;
@@ -52,6 +54,7 @@ import org.springframework.boot.test.system.CapturedOutput;
 import org.springframework.boot.test.system.OutputCaptureExtension;
 import org.springframework.core.NestedExceptionUtils;
 import org.springframework.data.redis.core.RedisOperations;
+import org.springframework.samples.clinic.Visits;
 import org.springframework.web.bind.annotation.RequestMapping;
 
 /** The state store of an application that configures none. */
@@ -357,11 +360,14 @@ class DefaultStoreTests {
     }
 
     @ParameterizedTest
-    @ValueSource(classes = {Carts.class, Orders.class, Subscriber.class, Imports.class})
+    @ValueSource(classes = {Carts.class, Orders.class, Subscriber.class, Imports.class, Visits.class})
     void aDeployedApplicationThatStoresWithoutADatabaseIsToldALineThatLetsItStart(Class<?> bean) {
         for (String platform : List.of("spring.main.cloud-platform=kubernetes", "DYNO=web.1", "K_SERVICE=shop")) {
-            ApplicationContextRunner deployed =
-                    application.withPropertyValues(platform).withBean(bean);
+            ApplicationContextRunner deployed = application
+                    .withPropertyValues(platform)
+                    .withInitializer(context -> AutoConfigurationPackages.register(
+                            (BeanDefinitionRegistry) context, Visits.class.getPackageName()))
+                    .withBean(bean);
             deployed.run(refused -> {
                 String message = NestedExceptionUtils.getMostSpecificCause(refused.getStartupFailure())
                         .getMessage();

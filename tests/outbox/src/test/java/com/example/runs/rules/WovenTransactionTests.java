@@ -65,6 +65,7 @@ class WovenTransactionTests {
                             Stream.of(
                                             type,
                                             Transactional.class,
+                                            AnnotationTransactionAspect.class,
                                             Durable.class,
                                             Bean.class,
                                             Autowired.class,

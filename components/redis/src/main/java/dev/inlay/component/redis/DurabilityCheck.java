@@ -17,7 +17,7 @@ import reactor.core.publisher.Mono;
 
 /**
  * Notices a server that is set up as a cache. A component with {@link #FIELD} then refuses writes, and others log a warning. It reads {@code INFO},
- * because managed services deny {@code CONFIG GET}, and finds nothing for a user without the permission. In a Redis Cluster, it asks one node.
+ * because managed services deny {@code CONFIG GET}, and such a component also refuses a server that denies {@code INFO}. In a Redis Cluster, it asks one node.
  * Thread-safe.
  */
 @InternalApi
@@ -48,7 +48,7 @@ public final class DurabilityCheck {
     }
 
     private static Mono<String> refusal(RedisConnectionSettings settings, RedisConnection link) {
-        return findings(link)
+        return reasonsToRefuse(link)
                 .filter(found -> !found.isEmpty())
                 .map(found -> "Inlay stores nothing in the application's Redis at " + settings.address() + ", because "
                         + String.join(", and ", found) + ".");
@@ -61,12 +61,12 @@ public final class DurabilityCheck {
     /** To be called when the component has connected. */
     Mono<Void> run(RedisConnection link) {
         if (isRequired()) {
-            return findings(link)
+            return reasonsToRefuse(link)
                     .doOnNext(found -> refused = found.isEmpty() ? null : link)
                     .then();
         }
-        return findings(link)
-                .flatMapIterable(found -> found)
+        return ServerProfile.info(link, "default")
+                .flatMapIterable(DurabilityCheck::findings)
                 .doOnNext(finding -> LOG.warn("{}: {}", context.displayName(), finding))
                 .then();
     }
@@ -95,8 +95,12 @@ public final class DurabilityCheck {
                 : admit(write, text -> StateStoreUnavailableException.withoutEffect(code, text, null));
     }
 
-    private static Mono<List<String>> findings(RedisConnection link) {
-        return ServerProfile.info(link, "default").map(DurabilityCheck::findings);
+    private static Mono<List<String>> reasonsToRefuse(RedisConnection link) {
+        return ServerProfile.info(link, "default")
+                .map(info -> info.isEmpty()
+                        ? List.of(
+                                "its user may not run INFO, which shows whether Redis keeps its data (cure: add +info to the user's ACL)")
+                        : findings(info));
     }
 
     static List<String> findings(String info) {

@@ -84,6 +84,17 @@ class RedisCacheTests {
     }
 
     @Test
+    void aRedisThatHidesItsSettingsIsNotTakenForDurable() throws IOException {
+        try (EmbeddedRedis hidden = EmbeddedRedis.start(FreePorts.find(), "user default on nopass ~* &* +@all -info")) {
+            deployed(hidden.port())
+                    .withBean(Carts.class)
+                    .run(context -> assertThat(context)
+                            .getFailure()
+                            .hasMessageContainingAll("+info", "inlay.cluster.store=redis"));
+        }
+    }
+
+    @Test
     void anApplicationThatStoresNothingIsHealthyAndSilent(CapturedOutput output) throws IOException {
         try (EmbeddedRedis cache = EmbeddedRedis.start()) {
             deployed(cache.port())

@@ -238,6 +238,9 @@ public final class ActorBeans implements ActorHost {
         if (ActorOutbox.isReminder(trigger)) {
             return Mono.defer(() -> outbox(actor).flush(trigger.name())).thenReturn(TriggerResult.CONTINUE);
         }
+        if (RefusedCalls.isReminder(trigger)) {
+            return RefusedCalls.send(trigger, environment.messaging()).thenReturn(TriggerResult.CONTINUE);
+        }
         return inChain(
                 Mono.defer(() -> trigger.kind() == ActorTrigger.Kind.REMINDER
                         ? remind(actor, trigger)

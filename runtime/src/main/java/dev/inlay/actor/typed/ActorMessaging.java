@@ -13,8 +13,6 @@ import dev.inlay.pubsub.internal.TurnMessages;
 import dev.inlay.time.TimeSource;
 import java.util.function.Consumer;
 import java.util.function.Function;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 import reactor.core.publisher.Mono;
 
 /**
@@ -24,8 +22,6 @@ import reactor.core.publisher.Mono;
  * @param context what is stored with reminders
  */
 record ActorMessaging(Function<Class<?>, Object> clients, StoredContext context, TimeSource time) {
-
-    private static final Logger LOG = LoggerFactory.getLogger(ActorMessaging.class);
 
     private <T> T client(Class<T> type) {
         return type.cast(clients.apply(type));
@@ -43,16 +39,10 @@ record ActorMessaging(Function<Class<?>, Object> clients, StoredContext context,
         return client(JobChanges.class).client((_, change) -> TurnMessages.offer(turn, change));
     }
 
-    /** Sends what one of these clients has given to a turn. */
+    /** Sends what one of these clients has given to a turn. Fails with {@link UndeliverableException} if a workflow refuses a call. */
     Mono<Void> send(PublishRequest message) {
         if (message.pubsub().equals(WorkflowRelay.DESTINATION)) {
-            // A call that the workflow has refused would block all later ones for good.
-            return Mono.defer(() -> client(WorkflowRelay.class).relay(message))
-                    .doOnError(
-                            UndeliverableException.class,
-                            refusal ->
-                                    LOG.error("A call of a workflow by an actor is skipped: {}", refusal.getMessage()))
-                    .onErrorComplete(UndeliverableException.class);
+            return Mono.defer(() -> client(WorkflowRelay.class).relay(message));
         }
         return Mono.defer(() -> client(JobChanges.class)
                 .orElse(event -> client(EventPreparation.class)

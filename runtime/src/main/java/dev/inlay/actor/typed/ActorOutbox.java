@@ -9,6 +9,7 @@ import dev.inlay.actor.internal.ReservedKeys;
 import dev.inlay.error.ActorError;
 import dev.inlay.error.ErrorMessages;
 import dev.inlay.error.InlayException;
+import dev.inlay.internal.deadletter.UndeliverableException;
 import dev.inlay.message.RandomIds;
 import dev.inlay.pubsub.PublishRequest;
 import dev.inlay.scheduler.JobData;
@@ -213,7 +214,9 @@ final class ActorOutbox {
     private Mono<Void> send(PublishRequest message) {
         Mono<Void> sent = message.pubsub().equals(ReminderChange.DESTINATION)
                 ? Mono.defer(() -> ReminderChange.apply(message, client, actor))
-                : messaging.send(message);
+                : messaging
+                        .send(message)
+                        .onErrorResume(UndeliverableException.class, _ -> RefusedCalls.keep(message, client, actor));
         return sent.timeout(SEND_TIMEOUT, messaging.time().scheduler());
     }
 }

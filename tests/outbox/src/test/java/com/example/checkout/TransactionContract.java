@@ -196,12 +196,16 @@ abstract class TransactionContract {
         assertThatThrownBy(() -> callCourier(method, method + "-delivery-failed"))
                 .hasMessageContaining("the basket is empty");
         // Its refusal must not hold up the later calls.
-        callCourier("signal", "absent");
+        callCourier("signal", "absent-" + method);
         callCourier(method, method + "-delivery");
 
         assertThat(addressOf(method + "-delivery")).isEqualTo("home");
         assertThat(app.workflows().get(method + "-delivery-failed")).isNull();
         assertThatThrownBy(() -> callCourier(method, method + "-delivery")).hasMessageContaining("exists");
+        eventually(() -> assertThat(app.failedTriggers())
+                .filteredOn(failed -> failed.reason().contains("absent-" + method))
+                .singleElement()
+                .satisfies(failed -> assertThat(failed.reason()).contains("signal 'sendTo' was refused")));
     }
 
     @Test

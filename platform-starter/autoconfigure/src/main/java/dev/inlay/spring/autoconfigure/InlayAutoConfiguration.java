@@ -257,7 +257,7 @@ public class InlayAutoConfiguration {
     }
 
     @Bean
-    RenameCheck inlayRenameCheck(ApplicationContext context) {
+    RenameCheck inlayRenameCheck(ConfigurableApplicationContext context) {
         return new RenameCheck(context);
     }
 

@@ -16,15 +16,21 @@ import dev.inlay.state.StateValue;
 import dev.inlay.state.StoreGet;
 import dev.inlay.state.StoreSet;
 import dev.inlay.state.StoredValue;
+import dev.inlay.time.TimeSource;
 import dev.inlay.workflow.internal.LazyWorkflows;
 import java.time.Duration;
 import java.util.List;
+import java.util.function.BooleanSupplier;
 import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
-import org.springframework.context.ApplicationContext;
+import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.SmartLifecycle;
 import org.springframework.util.StringUtils;
+import reactor.core.Disposable;
+import reactor.core.Disposables;
+import reactor.core.publisher.Mono;
+import reactor.core.scheduler.Schedulers;
 
 /**
  * Keeps a renamed application from starting without its data. The state store remembers the app ids of each main class. Whoever sets
@@ -36,10 +42,13 @@ final class RenameCheck implements SmartLifecycle {
 
     private static final Duration TIMEOUT = Duration.ofSeconds(5);
 
-    private final ApplicationContext context;
+    private static final Duration RETRY_INTERVAL = Duration.ofMillis(500);
+
+    private final ConfigurableApplicationContext context;
+    private volatile Disposable lateCheck = Disposables.disposed();
     private volatile boolean running;
 
-    RenameCheck(ApplicationContext context) {
+    RenameCheck(ConfigurableApplicationContext context) {
         this.context = context;
     }
 
@@ -61,16 +70,46 @@ final class RenameCheck implements SmartLifecycle {
                 runtime.client(LazyWorkflows.class).context().components();
         ComponentHandle<StateStore> handle =
                 new ActorStore(components, properties.state().defaultStore()).find();
-        StateStore store = handle == null ? null : handle.ifReady();
+        if (handle == null) {
+            return;
+        }
+        BooleanSupplier attempt = () -> tryCheck(handle, properties, choice, runtime.app(), main.getName());
+        if (!attempt.getAsBoolean() && !choice.use().storesNothing()) {
+            // A store that is down does not stop the start.
+            lateCheck = Mono.delay(RETRY_INTERVAL, TimeSource.system().detachedScheduler())
+                    .publishOn(Schedulers.boundedElastic())
+                    .filter(_ -> attempt.getAsBoolean())
+                    .repeat()
+                    .next()
+                    .subscribe(null, this::stopApplication);
+        }
+    }
+
+    /** False if the store does not answer. */
+    private boolean tryCheck(
+            ComponentHandle<StateStore> handle,
+            InlayProperties properties,
+            StoreChoice choice,
+            AppIdentity app,
+            String main) {
+        StateStore store = handle.ifReady();
         try {
             if (store != null) {
-                check(store, properties, choice, runtime.app(), main.getName());
+                check(store, properties, choice, app, main);
             }
+            return store != null;
         } catch (DataLocationException refusal) {
             throw refusal;
         } catch (RuntimeException e) {
-            LOG.debug("The former app ids of this application are not known", e);
+            LOG.debug("The former app ids of this application are not known yet", e);
+            return false;
         }
+    }
+
+    private void stopApplication(Throwable refusal) {
+        LOG.error("The application stops: {}", refusal.getMessage());
+        // Closing the context disposes of the check, which interrupts the thread of the check.
+        Thread.ofPlatform().name("inlay-rename-check").daemon(false).start(context::close);
     }
 
     private void check(StateStore store, InlayProperties properties, StoreChoice choice, AppIdentity app, String main) {
@@ -82,7 +121,7 @@ final class RenameCheck implements SmartLifecycle {
         }
         String classKey = prefix + "id/" + app.appId();
         if (!StringUtils.hasText(properties.appId())) {
-            List<String> former = ids.isEmpty() ? idsOfOtherFiles(properties, app, idsKey) : ids;
+            List<String> former = ids.isEmpty() ? idsOfOtherFiles(properties, choice, app, idsKey) : ids;
             if (!former.isEmpty()) {
                 throw renamed(former, app.appId());
             }
@@ -100,8 +139,9 @@ final class RenameCheck implements SmartLifecycle {
     }
 
     /** Each app id has a file of its own. */
-    private List<String> idsOfOtherFiles(InlayProperties properties, AppIdentity app, String idsKey) {
-        RuntimePropertiesMapper mapper = new RuntimePropertiesMapper(properties, context.getEnvironment());
+    private List<String> idsOfOtherFiles(
+            InlayProperties properties, StoreChoice choice, AppIdentity app, String idsKey) {
+        RuntimePropertiesMapper mapper = new RuntimePropertiesMapper(properties, context.getEnvironment(), choice);
         String[] names = mapper.stateFile(app.appId()).toFile().getParentFile().list();
         return Stream.ofNullable(properties.state().path() == null ? names : null)
                 .flatMap(Stream::of)
@@ -139,6 +179,7 @@ final class RenameCheck implements SmartLifecycle {
     @Override
     public void stop() {
         running = false;
+        lateCheck.dispose();
     }
 
     @Override

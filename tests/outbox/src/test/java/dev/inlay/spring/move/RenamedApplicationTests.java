@@ -1,7 +1,11 @@
 package dev.inlay.spring.move;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
+import dev.inlay.testkit.process.FreePorts;
+import dev.inlay.testkit.redis.EmbeddedRedis;
+import java.io.IOException;
 import java.util.List;
 import java.util.Locale;
 import java.util.stream.Stream;
@@ -12,6 +16,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 import org.springframework.boot.SpringBootConfiguration;
 import org.springframework.boot.WebApplicationType;
 import org.springframework.boot.builder.SpringApplicationBuilder;
+import org.springframework.boot.test.system.CapturedOutput;
 import org.springframework.context.annotation.Import;
 
 /** A new name does not leave the data behind. */
@@ -72,5 +77,21 @@ class RenamedApplicationTests extends AbstractMoveTests {
 
         assertRefused(
                 () -> start(Other.Main.class, store, "spring.application.name="), "has no name", Main.class.getName());
+    }
+
+    @Test
+    void aRenameIsNoticedWhenAStoreThatWasDownAtTheStartAnswers(CapturedOutput output) throws IOException {
+        int port = FreePorts.find();
+        List<String> store = List.of("spring.data.redis.host=127.0.0.1", "spring.data.redis.port=" + port);
+        String[] settings = {"dir " + home, "appendonly yes", "appendfsync always"};
+        try (EmbeddedRedis _ = EmbeddedRedis.start(port, settings)) {
+            start(Main.class, store).close();
+        }
+
+        try (Shop renamed = start(Main.class, store, "spring.application.name=store");
+                EmbeddedRedis _ = EmbeddedRedis.start(port, settings)) {
+            await().atMost(LIMIT).until(() -> !renamed.context().isActive());
+        }
+        assertThat(output).contains("The application stops", "set inlay.app-id=shop");
     }
 }

@@ -77,7 +77,7 @@ record FormerStores(
         return manifest(properties.state().defaultStore(), type, metadata);
     }
 
-    private static Map<String, String> caseless(Map<String, String> metadata) {
+    static Map<String, String> caseless(Map<String, String> metadata) {
         Map<String, String> copy = new TreeMap<>(String.CASE_INSENSITIVE_ORDER);
         copy.putAll(metadata);
         return copy;

@@ -13,9 +13,7 @@ import java.nio.file.Path;
 import java.sql.SQLException;
 import java.time.Instant;
 import java.util.List;
-import java.util.Map;
 import java.util.Objects;
-import java.util.TreeMap;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -27,10 +25,7 @@ record LocalFiles(InlayProperties properties, RuntimePropertiesMapper mapper, Ap
     private static final Logger LOG = LoggerFactory.getLogger(LocalFiles.class);
 
     Path stateFile() {
-        String configured = properties.state().path();
-        return configured == null
-                ? mapper.stateFile(app.appId())
-                : Path.of(configured).toAbsolutePath();
+        return mapper.stateFile(app);
     }
 
     Path eventFile() {
@@ -51,13 +46,19 @@ record LocalFiles(InlayProperties properties, RuntimePropertiesMapper mapper, Ap
         }
     }
 
-    /** @throws DataLocationException if the file is there, but unreadable */
     private boolean hasKey(Predicate<String> wanted) {
-        Path file = stateFile();
-        Map<String, String> metadata = new TreeMap<>(String.CASE_INSENSITIVE_ORDER);
-        metadata.putAll(properties.state().metadata());
+        String table = FormerStores.caseless(properties.state().metadata()).getOrDefault("tableName", "state");
+        return read(stateFile(), false, file -> SqliteFiles.hasKey(file, table, wanted));
+    }
+
+    private interface Query<T> {
+        T apply(Path file) throws SQLException;
+    }
+
+    /** @throws DataLocationException if the file is there, but unreadable */
+    private static <T> T read(Path file, T ifAbsent, Query<T> query) {
         try {
-            return Files.exists(file) && SqliteFiles.hasKey(file, metadata.getOrDefault("tableName", "state"), wanted);
+            return Files.exists(file) ? query.apply(file) : ifAbsent;
         } catch (SQLException e) {
             throw new DataLocationException(
                     file + " may have data of this application, but cannot be read: " + e.getMessage(),
@@ -76,14 +77,15 @@ record LocalFiles(InlayProperties properties, RuntimePropertiesMapper mapper, Ap
     }
 
     private boolean hasEventsSince(Instant time) {
-        return Files.exists(eventFile()) && SqliteFiles.hasWaitingMessages(eventFile(), app.appId(), time);
+        return read(eventFile(), false, file -> SqliteFiles.hasWaitingMessages(file, app.appId(), time));
     }
 
     /** The topics to which other applications subscribe in the file of the broker. */
     List<String> topicsOfOthers() {
-        return Files.exists(eventFile())
-                ? SqliteFiles.topicsOfOtherGroups(eventFile(), app.appId(), Subscription.DEAD_LETTER_GROUP)
-                : List.of();
+        return read(
+                eventFile(),
+                List.of(),
+                file -> SqliteFiles.topicsOfOtherGroups(file, app.appId(), Subscription.DEAD_LETTER_GROUP));
     }
 
     /** An empty file beside that of the state. It tells this host's files from those of another replica, which have the same paths. */

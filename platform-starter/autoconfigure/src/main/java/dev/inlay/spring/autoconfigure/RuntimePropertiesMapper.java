@@ -316,14 +316,19 @@ final class RuntimePropertiesMapper {
     /** Returns the store that keeps state in a local SQLite file. It is optional unless its path is configured. */
     ComponentManifest embeddedStore(AppIdentity app) {
         String configured = properties.state().path();
-        Path file = configured == null ? stateFile(app.appId()) : Path.of(configured);
         return sqliteComponent(
                         properties.state().defaultStore(),
                         "state.sqlite",
-                        file,
+                        stateFile(app),
                         "inlay.state.path",
                         properties.state().metadata())
                 .withIgnoreErrors(configured == null);
+    }
+
+    /** The configured file for the state of an application, or else the default. */
+    Path stateFile(AppIdentity app) {
+        String configured = properties.state().path();
+        return configured == null ? stateFile(app.appId()) : Path.of(configured).toAbsolutePath();
     }
 
     /** The default file for the state of an application. */

@@ -255,4 +255,12 @@ class AutomaticClusterTests extends AbstractMoveTests {
         assertRefused(
                 () -> start(database.dataSource()), "Another application publishes", "inlay.pubsub.embedded=true");
     }
+
+    @Test
+    void anUnreadableFileOfEventsIsNotTakenForAnEmptyOne() throws IOException {
+        Files.createDirectories(eventFile().getParent());
+        Files.writeString(eventFile(), "no database ".repeat(100));
+
+        assertRefused(() -> start(Server.POSTGRESQL.create().dataSource()), eventFile() + " may have data");
+    }
 }

@@ -43,27 +43,26 @@ public final class SqliteFiles {
         }
     }
 
-    /** Whether the file of a broker has messages for a consumer group that were published since a time. False if it cannot be read. */
-    public static boolean hasWaitingMessages(Path file, String group, Instant since) {
+    /** Whether the file of a broker has messages for a consumer group that were published since a time. */
+    public static boolean hasWaitingMessages(Path file, String group, Instant since) throws SQLException {
         String sql = "SELECT 1 FROM consumer_groups g WHERE g.name = ?"
                 + " AND EXISTS (SELECT 1 FROM deliveries d JOIN messages m ON m.id = d.message"
                 + " WHERE d.topic = g.topic AND d.name = g.name AND m.published >= ?) LIMIT 1";
         try (Connection connection = connectToRead(file)) {
-            return !new Session(connection)
-                    .query(sql, row -> true, group, since.toEpochMilli())
-                    .isEmpty();
-        } catch (SQLException e) {
-            return false;
+            return hasTable(connection, "consumer_groups")
+                    && !new Session(connection)
+                            .query(sql, row -> true, group, since.toEpochMilli())
+                            .isEmpty();
         }
     }
 
-    /** The topics in the file of a broker that have a consumer group other than these two. None if it cannot be read. */
-    public static List<String> topicsOfOtherGroups(Path file, String group, String otherGroup) {
+    /** The topics in the file of a broker that have a consumer group other than these two. */
+    public static List<String> topicsOfOtherGroups(Path file, String group, String otherGroup) throws SQLException {
         String sql = "SELECT DISTINCT topic FROM consumer_groups WHERE name NOT IN (?, ?)";
         try (Connection connection = connectToRead(file)) {
-            return new Session(connection).query(sql, row -> row.require(0, String.class), group, otherGroup);
-        } catch (SQLException e) {
-            return List.of();
+            return hasTable(connection, "consumer_groups")
+                    ? new Session(connection).query(sql, row -> row.require(0, String.class), group, otherGroup)
+                    : List.of();
         }
     }
 
@@ -71,8 +70,7 @@ public final class SqliteFiles {
     public static boolean hasKey(Path file, String table, Predicate<String> wanted) throws SQLException {
         try (Connection connection = connectToRead(file);
                 Statement statement = connection.createStatement()) {
-            String exists = "SELECT 1 FROM sqlite_master WHERE type = 'table' AND name = ? COLLATE NOCASE";
-            if (new Session(connection).query(exists, row -> true, table).isEmpty()) {
+            if (!hasTable(connection, table)) {
                 return false;
             }
             try (ResultSet keys =
@@ -85,6 +83,11 @@ public final class SqliteFiles {
                 return false;
             }
         }
+    }
+
+    private static boolean hasTable(Connection connection, String table) throws SQLException {
+        String sql = "SELECT 1 FROM sqlite_master WHERE type = 'table' AND name = ? COLLATE NOCASE";
+        return !new Session(connection).query(sql, row -> true, table).isEmpty();
     }
 
     private static Connection connectToRead(Path file) throws SQLException {

@@ -36,6 +36,12 @@ public final class ActorStore {
         return fallback == null ? null : components.find(StateStore.class, fallback);
     }
 
+    /** As {@link #find}, but null also for a store in the memory of this process. */
+    public @Nullable ComponentHandle<StateStore> findDurable() {
+        ComponentHandle<StateStore> store = find();
+        return store == null || store.context().type().equals("state.in-memory") ? null : store;
+    }
+
     /** Prepares a message between actors for its way through a database. It is encrypted if the state of actors is. */
     public Mono<byte[]> sealCall(byte[] message) {
         return cipher().map(cipher -> cipher.seal(message));

@@ -161,7 +161,7 @@ public final class StoreLease {
     /** Only reads. */
     public Mono<Status> status() {
         return Mono.defer(() -> {
-                    ComponentHandle<StateStore> handle = sharable();
+                    ComponentHandle<StateStore> handle = stores.findDurable();
                     return handle == null ? Mono.empty() : handle.whenReady().flatMap(claim::read);
                 })
                 .defaultIfEmpty(LeaseToken.NONE)
@@ -213,14 +213,9 @@ public final class StoreLease {
                 known == null ? "the lease for jobs and actors has not been granted in time" + CURE : known, null);
     }
 
-    private @Nullable ComponentHandle<StateStore> sharable() {
-        ComponentHandle<StateStore> handle = stores.find();
-        return handle == null || handle.context().type().equals("state.in-memory") ? null : handle;
-    }
-
     /** Looks the store up each time, because a reloaded component may be another database. */
     private Mono<Void> round() {
-        ComponentHandle<StateStore> handle = sharable();
+        ComponentHandle<StateStore> handle = stores.findDurable();
         if (handle == null) {
             return Mono.fromRunnable(() -> held(false, 0));
         }
@@ -344,7 +339,7 @@ public final class StoreLease {
             term = null;
             warning = null;
             roundEnded(null);
-            ComponentHandle<StateStore> handle = isRequested() ? sharable() : null;
+            ComponentHandle<StateStore> handle = isRequested() ? stores.findDurable() : null;
             StateStore store = handle == null ? null : handle.ifReady();
             Mono<Void> released = store == null
                     ? Mono.empty()

@@ -1,5 +1,7 @@
 package dev.inlay.cluster.internal.move;
 
+import dev.inlay.cluster.internal.RunningInstances;
+import dev.inlay.component.AppIdentity;
 import dev.inlay.component.Component;
 import dev.inlay.component.ComponentHandle;
 import dev.inlay.component.ComponentManifest;
@@ -62,5 +64,13 @@ record MoveComponents(Function<List<ComponentManifest>, ComponentRegistry> regis
     private static <C extends Component> ComponentHandle<C> handle(
             ComponentRegistry registry, Class<C> kind, ComponentManifest manifest) {
         return Objects.requireNonNull(registry.find(kind, manifest.name()));
+    }
+
+    /** Whether a store has a key of the application, other than that by which its instances notice each other. */
+    Mono<Boolean> hasKeys(ComponentManifest store, AppIdentity app) {
+        String probe = RunningInstances.probeKey(app);
+        return withState(
+                store,
+                state -> new StateKeys(app, state.owner()).all(state.store()).any(key -> !key.equals(probe)));
     }
 }

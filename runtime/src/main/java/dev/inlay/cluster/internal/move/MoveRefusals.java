@@ -59,13 +59,8 @@ record MoveRefusals(MovePlan plan, MoveComponents components, RunningInstances r
         if (replaced == null) {
             return Mono.empty();
         }
-        String probe = RunningInstances.probeKey(running.app());
         return refuseIf(
-                components.withState(
-                        replaced,
-                        state -> new StateKeys(running.app(), state.owner())
-                                .all(state.store())
-                                .any(key -> !key.equals(probe))),
+                components.hasKeys(replaced, running.app()),
                 () -> new DataLocationException(
                         "State moves only into the default store of the cluster, but the component '" + replaced.name()
                                 + "' replaces that store.",

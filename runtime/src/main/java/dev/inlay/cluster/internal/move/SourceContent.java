@@ -1,6 +1,5 @@
 package dev.inlay.cluster.internal.move;
 
-import dev.inlay.cluster.internal.RunningInstances;
 import dev.inlay.component.AppIdentity;
 import dev.inlay.component.ComponentManifest;
 import dev.inlay.pubsub.MessageBroker;
@@ -13,15 +12,12 @@ import reactor.core.publisher.Mono;
 /** Reads whether a {@link MoveSource} has data that the cluster lacks. */
 record SourceContent(MoveSource source, AppIdentity app, MoveComponents components, TimeSource time) {
 
-    /** Whether the server has a key or a waiting event of the application, or one of these topics. With any topics, a
-     * subscription counts, too. Scans all keys if it has none. */
+    /**
+     * Whether the server has a key or a waiting event of the application, or one of these topics. With any topics, a subscription counts, too.
+     * Scans all keys if it has none.
+     */
     Mono<Boolean> hasDataOnServer(Set<String> topics) {
-        Mono<Boolean> inState = Mono.justOrEmpty(source.state())
-                .flatMap(store -> components.withState(
-                        store,
-                        state -> new StateKeys(app, state.owner())
-                                .all(state.store())
-                                .any(key -> !key.equals(RunningInstances.probeKey(app)))));
+        Mono<Boolean> inState = Mono.justOrEmpty(source.state()).flatMap(store -> components.hasKeys(store, app));
         Mono<Boolean> inBroker = Mono.justOrEmpty(source.broker())
                 .flatMap(broker ->
                         components.with(MessageBroker.class, broker, from -> hasEvents((BacklogSource) from, topics)));

@@ -39,8 +39,7 @@ final class JobRecordStore {
 
     /** Whether there is a store that outlasts this process. */
     boolean isDurable() {
-        ComponentHandle<StateStore> handle = store.find();
-        return handle != null && !handle.context().type().equals("state.in-memory");
+        return store.findDurable() != null;
     }
 
     private Mono<StateStore> ready() {

@@ -42,7 +42,7 @@ class AheadOfTimeTests {
         ClassPath processed = process(plain, settings);
 
         Files.writeString(secrets, "{\"word\": \"sesame\"}");
-        assertWorks(processed, settings, Stream.of("-Dspring.aot.enabled=true"));
+        assertWorks(processed, settings, Stream.of("-Dspring.aot.enabled=true", "-Dinlay.outbox.enabled=false"));
     }
 
     private void assertWorks(ClassPath processed, List<String> settings, Stream<String> atRuntime) throws Exception {
@@ -55,7 +55,7 @@ class AheadOfTimeTests {
             assertThat(application.get("/call")).hasToString("{\"text\":\"sesame\"}");
             assertThat(application.process().lines())
                     .anyMatch(line -> line.contains("Starting AOT-processed"))
-                    .anyMatch(line -> line.contains("has already chosen the beans: [inlay.shutdown-delay] "));
+                    .anyMatch(line -> line.contains("has already chosen the beans: [inlay.outbox.enabled] "));
         }
     }
 
@@ -74,7 +74,6 @@ class AheadOfTimeTests {
                     "-Dserver.port=" + port,
                     "-Dinlay.components.statestore.type=state.redis",
                     "-Dinlay.components.statestore.metadata.redisHost=127.0.0.1:" + port,
-                    "-Dinlay.shutdown-delay=0s",
                     "org.springframework.boot.SpringApplicationAotProcessor",
                     MAIN,
                     sources.toString(),

@@ -82,7 +82,7 @@ public record StateBlock(String defaultStore) implements BuildingBlock<NoSetting
                     StateClients.of(joining, context.json()),
                     joining);
         };
-        return new Instance(transactional.create(Mono.empty()).bean(), raw, transactional, outbox, migration);
+        return new Instance(transactional.create(_ -> null).bean(), raw, transactional, outbox, migration);
     }
 
     private record Instance(

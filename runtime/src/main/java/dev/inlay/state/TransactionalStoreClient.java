@@ -2,42 +2,53 @@ package dev.inlay.state;
 
 import dev.inlay.pubsub.internal.TurnMessages;
 import dev.inlay.state.internal.SqlTransaction;
+import dev.inlay.state.internal.TransactionalClients;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.Function;
 import reactor.core.publisher.Flux;
 import reactor.core.publisher.Mono;
+import reactor.util.context.ContextView;
 
 /** Makes the calls to a store in the database transaction of their caller, if there is one. */
 final class TransactionalStoreClient implements RawStateClient {
 
     private final StoreClient plain;
-    private final Mono<List<SqlTransaction>> ofCaller;
+    private final TransactionalClients.Transactions ofCaller;
     private final boolean refusesTurn;
-    private final Mono<RawStateClient> forCaller;
-    private final Mono<RawStateClient> forWriter;
 
-    /**
-     * @param ofCaller see {@link dev.inlay.state.internal.TransactionalClients.Factory#create}
-     * @param refusesTurn whether a write fails in the call of an actor that is in no transaction, because the turn cannot take it back
-     */
-    TransactionalStoreClient(StoreClient plain, Mono<List<SqlTransaction>> ofCaller, boolean refusesTurn) {
+    /** @param refusesTurn whether a write fails in the call of an actor that is in no transaction, because the turn cannot take it back */
+    TransactionalStoreClient(StoreClient plain, TransactionalClients.Transactions ofCaller, boolean refusesTurn) {
         this.plain = plain;
         this.ofCaller = ofCaller;
         this.refusesTurn = refusesTurn;
-        Mono<RawStateClient> inTransaction = ofCaller.map(plain::in);
-        this.forCaller = inTransaction.defaultIfEmpty(plain);
-        this.forWriter = refusesTurn ? inTransaction.switchIfEmpty(outsideOfTurn(plain)) : forCaller;
     }
 
-    private static Mono<RawStateClient> outsideOfTurn(RawStateClient plain) {
-        Mono<RawStateClient> allowed = Mono.just(plain);
+    private <T> Mono<T> read(Function<RawStateClient, Mono<T>> call) {
+        return Mono.deferContextual(subscriber -> inTransaction(subscriber, call, false));
+    }
+
+    private Mono<Void> write(Function<RawStateClient, Mono<Void>> call) {
         return Mono.deferContextual(
-                subscriber -> TurnMessages.of(subscriber) == null
-                        ? allowed
-                        : Mono.error(
-                                new IllegalStateException(
-                                        "a write of StateClient cannot be part of the call of an actor (cure: keep the value in an ActorState; to let it happen whether or not the call succeeds, use StateClient.immediately())")));
+                subscriber -> inTransaction(subscriber, call, refusesTurn && TurnMessages.of(subscriber) != null));
+    }
+
+    private <T> Mono<T> inTransaction(
+            ContextView subscriber, Function<RawStateClient, Mono<T>> call, boolean isRequired) {
+        Mono<List<SqlTransaction>> open = ofCaller.of(subscriber);
+        if (open == null) {
+            return isRequired ? refusedInTurn() : call.apply(plain);
+        }
+        return open.<RawStateClient>map(plain::in)
+                .switchIfEmpty(isRequired ? refusedInTurn() : Mono.just(plain))
+                .flatMap(call);
+    }
+
+    private static <T> Mono<T> refusedInTurn() {
+        return Mono.error(
+                () -> new IllegalStateException(
+                        "a write of StateClient cannot be part of the call of an actor (cure: keep the value in an ActorState; to let it happen whether or not the call succeeds, use StateClient.immediately())"));
     }
 
     @Override
@@ -67,51 +78,51 @@ final class TransactionalStoreClient implements RawStateClient {
 
     @Override
     public Mono<StoredValue> get(StoreGet request) {
-        return forCaller.flatMap(client -> client.get(request));
+        return read(client -> client.get(request));
     }
 
     @Override
     public Mono<List<StoreGetResult>> getAll(List<StoreGet> requests, int parallelism) {
-        return forCaller.flatMap(client -> client.getAll(requests, parallelism));
+        return read(client -> client.getAll(requests, parallelism));
     }
 
     @Override
     public Mono<Void> set(StoreSet request) {
-        return forWriter.flatMap(client -> client.set(request));
+        return write(client -> client.set(request));
     }
 
     @Override
     public Mono<Void> setAll(List<StoreSet> requests) {
-        return forWriter.flatMap(client -> client.setAll(requests));
+        return write(client -> client.setAll(requests));
     }
 
     @Override
     public Mono<Void> delete(StoreDelete request) {
-        return forWriter.flatMap(client -> client.delete(request));
+        return write(client -> client.delete(request));
     }
 
     @Override
     public Mono<Void> deleteAll(List<StoreDelete> requests) {
-        return forWriter.flatMap(client -> client.deleteAll(requests));
+        return write(client -> client.deleteAll(requests));
     }
 
     @Override
     public Mono<Void> transact(List<StoreOperation> operations, Map<String, String> metadata) {
-        return forWriter.flatMap(client -> client.transact(operations, metadata));
+        return write(client -> client.transact(operations, metadata));
     }
 
     @Override
     public Mono<StateQueryResult> query(StateQuery query) {
-        return forCaller.flatMap(client -> client.query(query));
+        return read(client -> client.query(query));
     }
 
     @Override
     public Mono<List<String>> keys(String beginning, int limit) {
-        return forCaller.flatMap(client -> client.keys(beginning, limit));
+        return read(client -> client.keys(beginning, limit));
     }
 
     @Override
     public Flux<String> scanKeys(String beginning) {
-        return forCaller.flatMapMany(client -> client.scanKeys(beginning));
+        return read(Mono::just).flatMapMany(client -> client.scanKeys(beginning));
     }
 }

@@ -3,7 +3,9 @@ package dev.inlay.state.internal;
 import dev.inlay.state.RawStateClient;
 import dev.inlay.state.StateClient;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 import reactor.core.publisher.Mono;
+import reactor.util.context.ContextView;
 
 /**
  * Clients whose calls take part in the database transaction of their caller. The runtime itself never uses them.
@@ -15,11 +17,16 @@ public record TransactionalClients(StateClient bean, StateClient typed, RawState
 
     /** A client of the state building block. */
     public interface Factory {
+        TransactionalClients create(Transactions ofCaller);
+    }
+
+    /** Finds the transactions of a caller, without changing the thread. */
+    public interface Transactions {
 
         /**
-         * @param ofCaller the transactions that its subscriber is in, in the order of preference. It is empty outside a transaction, and
-         *     has an empty list in a transaction of an unknown database. It must not change the thread
+         * Those that a subscriber on this thread is in, in the order of preference. Empty outside a transaction, and an empty list in a
+         * transaction of an unknown database. Null if it is known at once that there is none.
          */
-        TransactionalClients create(Mono<List<SqlTransaction>> ofCaller);
+        @Nullable Mono<List<SqlTransaction>> of(ContextView subscriber);
     }
 }

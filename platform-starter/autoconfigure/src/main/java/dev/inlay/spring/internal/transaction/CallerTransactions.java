@@ -3,19 +3,22 @@ package dev.inlay.spring.internal.transaction;
 import dev.inlay.spring.internal.LateLookup;
 import dev.inlay.spring.outbox.CallerTransaction;
 import dev.inlay.state.internal.SqlTransaction;
+import dev.inlay.state.internal.TransactionalClients;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.beans.factory.SmartInitializingSingleton;
 import org.springframework.transaction.reactive.TransactionContext;
 import org.springframework.transaction.support.TransactionSynchronizationManager;
 import reactor.core.publisher.Flux;
 import reactor.core.publisher.Mono;
+import reactor.util.context.ContextView;
 
 /** Finds the transactions that a caller is in. */
-final class CallerTransactions implements SmartInitializingSingleton {
+final class CallerTransactions implements TransactionalClients.Transactions, SmartInitializingSingleton {
 
     /** The databases of one driver API. */
     interface Databases {
@@ -36,24 +39,21 @@ final class CallerTransactions implements SmartInitializingSingleton {
         List<TransactionSource> unused = sources.get();
     }
 
-    /** Those of the subscriber, the innermost first. Empty outside a transaction, and an empty list in one of an unknown database. */
-    Mono<List<SqlTransaction>> current() {
-        return Mono.deferContextual(subscriber -> {
-            // Asking each database would slow down the calls outside of transactions.
-            if (!TransactionSynchronizationManager.isActualTransactionActive()
-                    && !subscriber.hasKey(TransactionContext.class)) {
-                return Mono.empty();
-            }
-            List<SqlTransaction> open = new ArrayList<>();
-            return Flux.fromIterable(sources.get())
-                    .concatMap(source -> source.transaction()
-                            .flatMap(transaction -> source.isInnermost()
-                                    .doOnNext(isInnermost -> open.add(isInnermost ? 0 : open.size(), transaction))))
-                    .then(Mono.defer(() -> open.isEmpty()
-                            ? CallerTransaction.isInAny()
-                                    .filter(isOpen -> isOpen)
-                                    .map(isOpen -> open)
-                            : Mono.just(open)));
-        });
+    /** The innermost first. */
+    @Override
+    public @Nullable Mono<List<SqlTransaction>> of(ContextView subscriber) {
+        // Asking each database would slow down the calls outside of transactions.
+        if (!TransactionSynchronizationManager.isActualTransactionActive()
+                && !subscriber.hasKey(TransactionContext.class)) {
+            return null;
+        }
+        List<SqlTransaction> open = new ArrayList<>();
+        return Flux.fromIterable(sources.get())
+                .concatMap(source -> source.transaction()
+                        .flatMap(transaction -> source.isInnermost()
+                                .doOnNext(isInnermost -> open.add(isInnermost ? 0 : open.size(), transaction))))
+                .then(Mono.defer(() -> open.isEmpty()
+                        ? CallerTransaction.isInAny().filter(isOpen -> isOpen).map(isOpen -> open)
+                        : Mono.just(open)));
     }
 }

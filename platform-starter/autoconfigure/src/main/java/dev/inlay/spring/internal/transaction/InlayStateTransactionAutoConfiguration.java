@@ -39,7 +39,7 @@ public class InlayStateTransactionAutoConfiguration {
 
     @Bean
     TransactionalClients inlayTransactionalStateClients(InlayRuntime runtime, CallerTransactions transactions) {
-        return runtime.client(TransactionalClients.Factory.class).create(transactions.current());
+        return runtime.client(TransactionalClients.Factory.class).create(transactions);
     }
 
     @Bean

@@ -45,12 +45,9 @@ class HelloWorldTests {
     @BeforeAll
     static void install() throws IOException {
         String quickstarts = System.getenv("QUICKSTARTS");
-        if (quickstarts == null) {
-            // Surefire does not show why a test is skipped.
-            System.out.println(
-                    "skipped: set QUICKSTARTS to the folder of a clone of https://github.com/dapr/quickstarts");
-        }
-        assumeTrue(quickstarts != null);
+        assumeTrue(
+                quickstarts != null,
+                "skipped: set QUICKSTARTS to the folder of a clone of https://github.com/dapr/quickstarts");
         SampleProject.buildPrograms(home);
         copy(Path.of(quickstarts, "tutorials/hello-world"), home);
         Path programs = Files.createDirectories(home.resolve("venv/bin"));

@@ -4,6 +4,7 @@ import dev.inlay.annotation.InternalApi;
 import dev.inlay.invoke.InvokeClient;
 import dev.inlay.spring.InlayProperties;
 import dev.inlay.spring.invoke.BlockingRestClientAdapterFactory;
+import dev.inlay.spring.invoke.ClientDefaults;
 import dev.inlay.spring.invoke.InvokeExchangeClients;
 import dev.inlay.spring.invoke.InvokeExchangeRegistrar;
 import dev.inlay.spring.invoke.WebClientAdapterFactory;
@@ -49,11 +50,12 @@ public class InlayInvokeExchangeAutoConfiguration {
         @ConditionalOnMissingBean
         InvokeExchangeClients inlayInvokeExchangeClients(
                 ObjectProvider<WebClient.Builder> builder,
+                ObjectProvider<ClientDefaults<WebClient.Builder>> defaults,
                 InvokeClient invoke,
                 Environment environment,
                 InlayProperties properties) {
             WebClientAdapterFactory adapters = new WebClientAdapterFactory(
-                    builder.getIfAvailable(WebClient::builder),
+                    ClientDefaults.builder(builder, WebClient::builder, defaults),
                     invoke,
                     properties.invoke().blockTimeout());
             return new InvokeExchangeClients(adapters, environment);
@@ -69,11 +71,12 @@ public class InlayInvokeExchangeAutoConfiguration {
         @ConditionalOnMissingBean
         InvokeExchangeClients inlayInvokeExchangeClients(
                 ObjectProvider<RestClient.Builder> builder,
+                ObjectProvider<ClientDefaults<RestClient.Builder>> defaults,
                 InvokeClient invoke,
                 Environment environment,
                 InlayProperties properties) {
             BlockingRestClientAdapterFactory adapters = new BlockingRestClientAdapterFactory(
-                    builder.getIfAvailable(RestClient::builder),
+                    ClientDefaults.builder(builder, RestClient::builder, defaults),
                     invoke,
                     properties.invoke().blockTimeout(),
                     Math.toIntExact(properties.maxBodySize().toBytes()));

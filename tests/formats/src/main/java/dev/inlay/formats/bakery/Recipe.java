@@ -1,5 +1,6 @@
 package dev.inlay.formats.bakery;
 
+import dev.inlay.workflow.AllowNondeterminism;
 import dev.inlay.workflow.Run;
 import dev.inlay.workflow.Workflow;
 import dev.inlay.workflow.WorkflowContext;
@@ -18,6 +19,8 @@ class Recipe extends Scenario {
 
     private final Lock lock = new ReentrantLock();
 
+    /** The stored runs have begun with the lock of the JDK. */
+    @AllowNondeterminism
     Recipe(WorkflowContext flow, Desk desk) {
         super(flow, desk);
     }

@@ -18,15 +18,12 @@ import java.time.Instant;
 import java.util.UUID;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.springframework.beans.factory.annotation.Autowired;
 import org.springframework.boot.autoconfigure.AutoConfigurations;
 import org.springframework.boot.test.context.runner.ApplicationContextRunner;
-import org.springframework.boot.test.system.CapturedOutput;
-import org.springframework.boot.test.system.OutputCaptureExtension;
 import org.springframework.samples.inlay.Vets;
 import reactor.core.publisher.Flux;
 import reactor.core.publisher.Mono;
@@ -216,16 +213,15 @@ class WorkflowStartupTests {
     }
 
     @Test
-    @ExtendWith(OutputCaptureExtension.class)
-    void clocksChanceAndThreadsAreReportedUnlessTheirResultIsStored(CapturedOutput log) {
-        application(Careless.class).run(context -> assertThat(context).hasNotFailed());
-
-        assertThat(log.getAll())
-                .contains(
-                        "calls Thread.sleep (cure: WorkflowContext.sleep",
-                        "calls Instant.now (cure: WorkflowContext.now",
-                        "calls UUID.randomUUID")
-                .doesNotContain("System.getenv");
+    void clocksChanceAndThreadsAreRefusedUnlessTheirResultIsStored() {
+        application(Careless.class)
+                .run(context -> assertThat(context)
+                        .getFailure()
+                        .hasMessageContainingAll(
+                                "calls Thread.sleep (cure: WorkflowContext.sleep",
+                                "calls Instant.now (cure: WorkflowContext.now",
+                                "calls UUID.randomUUID")
+                        .hasMessageNotContaining("System.getenv"));
     }
 
     @Activities

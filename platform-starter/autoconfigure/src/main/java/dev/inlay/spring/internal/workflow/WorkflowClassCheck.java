@@ -6,16 +6,22 @@ import dev.inlay.internal.bytecode.MethodCode;
 import dev.inlay.internal.bytecode.MethodCode.Op;
 import dev.inlay.internal.bytecode.MethodRef;
 import dev.inlay.workflow.Activities;
+import dev.inlay.workflow.AllowNondeterminism;
 import dev.inlay.workflow.InvalidWorkflowException;
+import dev.inlay.workflow.Query;
 import dev.inlay.workflow.Run;
 import dev.inlay.workflow.Signal;
 import dev.inlay.workflow.Update;
 import dev.inlay.workflow.internal.typed.declaration.Findings;
+import java.lang.reflect.Executable;
 import java.lang.reflect.Modifier;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -28,7 +34,7 @@ import org.springframework.core.ResolvableType;
 import org.springframework.core.annotation.MergedAnnotations;
 import org.springframework.util.ReflectionUtils;
 
-/** Finds at the start what would make the replay of a workflow differ from its first run. It reads only the class itself, with its lambdas. */
+/** Finds at the start what would make the replay of a workflow differ from its first run. It reads the class and its superclasses, with their lambdas. */
 final class WorkflowClassCheck {
 
     private static final Logger LOG = LoggerFactory.getLogger(WorkflowClassCheck.class);
@@ -56,12 +62,18 @@ final class WorkflowClassCheck {
             "WorkflowContext.async");
 
     /** @param method that has the call */
-    private record Finding(String method, String text) {}
+    private record Finding(MethodRef method, String text) {}
 
     private final List<Finding> findings = new ArrayList<>();
 
-    /** The lambdas that are given to {@code once}, which is there for such code. */
-    private final Set<String> recorded = new HashSet<>();
+    /** The methods that call each method or create each lambda. One that gives a lambda to {@code once}, which is there for such code, does not count. */
+    private final Map<MethodRef, Set<MethodRef>> callers = new HashMap<>();
+
+    /** Queries, whose results are not recorded, and the methods with {@link AllowNondeterminism}. */
+    private final Set<MethodRef> allowed = new HashSet<>();
+
+    /** The methods that only the class itself can call. */
+    private final Set<MethodRef> internal = new HashSet<>();
 
     private final Class<?> workflow;
 
@@ -115,7 +127,7 @@ final class WorkflowClassCheck {
         }
     }
 
-    /** Refuses injection, and logs the rest, which is harmless if it only serves a log line. */
+    /** Refuses injection, and the calls that a replay would not repeat. */
     private static void check(Class<?> type) {
         ReflectionUtils.doWithFields(type, field -> {
             MergedAnnotations annotations = MergedAnnotations.from(field);
@@ -130,42 +142,91 @@ final class WorkflowClassCheck {
             }
         });
         warnOfEntities(type);
-        findings(type)
-                .forEach(finding -> LOG.warn("The workflow {} is not deterministic: {}", type.getName(), finding));
+        List<String> findings = findings(type);
+        if (!findings.isEmpty()) {
+            throw new InvalidWorkflowException(
+                    type,
+                    "a replay would not repeat it, as " + String.join("; ", findings)
+                            + ". If the result is harmless, or open workflows have to end with this code, annotate the method with @AllowNondeterminism");
+        }
     }
 
     static List<String> findings(Class<?> type) {
         WorkflowClassCheck check = new WorkflowClassCheck(type);
-        ClassFiles.methodsIfReadable(type).forEach(check::read);
+        Stream.<Class<?>>iterate(type, each -> each != null && each != Object.class, Class::getSuperclass)
+                .forEach(check::read);
         return check.findings.stream()
-                .filter(finding -> !check.recorded.contains(finding.method()))
+                .filter(finding -> !type.isAnnotationPresent(AllowNondeterminism.class)
+                        && check.isReplayed(finding.method(), new HashSet<>()))
                 .map(Finding::text)
                 .toList();
     }
 
-    private void read(MethodCode code) {
-        String lastLambda = "";
-        for (Op op : code.ops()) {
-            Lambda lambda = op.lambda();
-            MethodRef callee = op.callee();
-            if (lambda != null) {
-                lastLambda = lambda.body().name();
-            } else if (callee != null) {
-                String called = callee.owner() + "." + callee.name();
-                String call = "line " + op.lineOrZero() + " calls " + callee.shortName();
-                if (hidden.contains(callee)) {
-                    throw new InvalidWorkflowException(
-                            workflow, call + ", which is no activity (expected: a public method)");
-                } else if (called.equals("dev/inlay/workflow/WorkflowContext.once")) {
-                    recorded.add(lastLambda);
-                }
-                CURES.forEach((pattern, cure) -> {
-                    if (pattern.matcher(called).matches()
-                            || pattern.matcher(called + callee.descriptor()).matches()) {
-                        findings.add(new Finding(code.method().name(), call + " (cure: " + cure + ", or an activity)"));
+    private boolean isReplayed(MethodRef method, Set<MethodRef> visited) {
+        if (allowed.contains(method) || !visited.add(method)) {
+            return false;
+        }
+        Set<MethodRef> known = callers.get(method);
+        return known == null
+                || !internal.contains(method)
+                || known.stream().anyMatch(caller -> isReplayed(caller, visited));
+    }
+
+    private void read(Class<?> type) {
+        Stream.<Executable>concat(Stream.of(type.getDeclaredMethods()), Stream.of(type.getDeclaredConstructors()))
+                .forEach(method -> {
+                    if (method.isAnnotationPresent(AllowNondeterminism.class)
+                            || method.isAnnotationPresent(Query.class)) {
+                        allowed.add(MethodRef.of(method));
+                    } else if (Modifier.isPrivate(method.getModifiers()) || method.isSynthetic()) {
+                        internal.add(MethodRef.of(method));
                     }
                 });
+        ClassFiles.methodsIfReadable(type).forEach(this::read);
+    }
+
+    private void read(MethodCode code) {
+        List<Op> calls = code.ops().stream()
+                .filter(op -> op.lambda() != null || op.callee() != null)
+                .toList();
+        Op lastLambda = null;
+        Set<Op> recorded = new HashSet<>();
+        for (Op op : calls) {
+            MethodRef callee = op.callee();
+            if (callee == null) {
+                lastLambda = op;
+            } else if (hidden.contains(callee)) {
+                throw new InvalidWorkflowException(
+                        workflow, describe(op, callee) + ", which is no activity (expected: a public method)");
+            } else if (lastLambda != null
+                    && callee.owner().equals("dev/inlay/workflow/WorkflowContext")
+                    && callee.name().equals("once")) {
+                recorded.add(lastLambda);
             }
         }
+        for (Op op : calls) {
+            Lambda lambda = op.lambda();
+            MethodRef callee = lambda == null ? Objects.requireNonNull(op.callee()) : lambda.body();
+            Set<MethodRef> ofCallee = callers.computeIfAbsent(callee, _ -> new HashSet<>());
+            if (!recorded.contains(op)) {
+                ofCallee.add(code.method());
+                findCure(callee)
+                        .ifPresent(cure -> findings.add(new Finding(
+                                code.method(), describe(op, callee) + " (cure: " + cure + ", or an activity)")));
+            }
+        }
+    }
+
+    private static Optional<String> findCure(MethodRef callee) {
+        String called = callee.owner() + "." + callee.name();
+        return CURES.entrySet().stream()
+                .filter(each -> each.getKey().matcher(called).matches()
+                        || each.getKey().matcher(called + callee.descriptor()).matches())
+                .map(Map.Entry::getValue)
+                .findFirst();
+    }
+
+    private static String describe(Op op, MethodRef callee) {
+        return "line " + op.lineOrZero() + " calls " + callee.shortName();
     }
 }

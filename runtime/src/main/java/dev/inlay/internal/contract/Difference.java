@@ -114,7 +114,10 @@ record Difference(Type type, ValuePath path, String name, List<String> others, b
             case RENAMED ->
                 "if it was renamed, annotate the new " + noun() + " with @JsonAlias(\"" + name
                         + "\"); if the value is not needed, " + ignore;
-            case RETYPED -> "keep the type " + name + ", and add a " + noun() + " with another name for the new type";
+            case RETYPED ->
+                others.contains(ShapeComparison.WRAPPER)
+                        ? "annotate that field with @JsonValue"
+                        : "keep the type " + name + ", and add a " + noun() + " with another name for the new type";
             case UNKNOWN_CONSTANT -> "keep the constant, or annotate its successor with @JsonAlias(\"" + name + "\")";
             case UNKNOWN_SUBTYPE ->
                 "keep the subtype, or add \"" + name + "\" to the names of its successor in @JsonSubTypes.Type";

@@ -12,6 +12,9 @@ final class ShapeComparison {
     /** How a {@link Type#RETYPED} names a map. */
     static final String MAP = "map";
 
+    /** How it names an object whose only field has the former type. */
+    static final String WRAPPER = "an object with one field";
+
     /** Each type of a list holds all values of those before it. */
     private static final List<List<String>> WIDENINGS = List.of(
             List.of("byte", "short", "int", "long", "BigInteger", "BigDecimal"),
@@ -63,7 +66,10 @@ final class ShapeComparison {
                 && from.property().equals(to.property())) {
             compareSubtypes(from, to, path);
         } else if (!holds(reader, written)) {
-            add(Type.RETYPED, path, nameOf(written), List.of(nameOf(reader)));
+            boolean isWrapped = reader instanceof Shape.Fields to
+                    && to.fields().size() == 1
+                    && to.fields().getFirst().shape().equals(written);
+            add(Type.RETYPED, path, nameOf(written), List.of(isWrapped ? WRAPPER : nameOf(reader)));
         }
     }
 

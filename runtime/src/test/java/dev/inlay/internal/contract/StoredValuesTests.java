@@ -157,7 +157,11 @@ class StoredValuesTests {
                 new Case(Aliased.class, Renamed.class, QUOTE, "the field 'amount'"),
                 new Case(Quote.class, Insisting.class, QUOTE, "@JsonAlias(\"amount\")"),
                 new Case(Quote.class, Demanding.class, QUOTE, "lacks the field 'note'"),
-                new Case(Quote.class, Nested.class, QUOTE, "'amount' was stored as int, and does not fit object"),
+                new Case(
+                        Quote.class,
+                        Nested.class,
+                        QUOTE,
+                        "does not fit an object with one field (cure: annotate that field with @JsonValue)"),
                 new Case(Wider.class, Quote.class, "{'amount':5000000000}", "stored as long"),
                 new Case(Decimal.class, Quote.class, "{'amount':19.9}", "stored as BigDecimal"),
                 new Case(Nullable.class, Quote.class, "{'amount':null}", "stored as Integer"),

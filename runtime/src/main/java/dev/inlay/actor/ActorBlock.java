@@ -7,6 +7,7 @@ import dev.inlay.block.BlockInstance;
 import dev.inlay.block.BlockManifests;
 import dev.inlay.block.BuildingBlock;
 import dev.inlay.block.NoSettings;
+import dev.inlay.codec.internal.CheckedCodec;
 import dev.inlay.placement.Placement;
 import dev.inlay.scheduler.DueJob;
 import dev.inlay.scheduler.JobTarget;
@@ -109,7 +110,12 @@ public final class ActorBlock implements BuildingBlock<NoSettings> {
 
         @Override
         public List<Object> clients() {
-            return List.of(ActorClients.of(client, context.json()), client, hosting, router, reserved);
+            return List.of(
+                    ActorClients.of(client, CheckedCodec.ofMessages(context.json())),
+                    client,
+                    hosting,
+                    router,
+                    reserved);
         }
 
         /** The manifests may have another state store now, or none. */

@@ -6,6 +6,7 @@ import dev.inlay.block.BlockInstance;
 import dev.inlay.block.BlockManifests;
 import dev.inlay.block.BuildingBlock;
 import dev.inlay.block.NoSettings;
+import dev.inlay.codec.internal.CheckedCodec;
 import dev.inlay.internal.contract.Contracts;
 import dev.inlay.job.internal.DeclaredJobs;
 import dev.inlay.job.internal.control.ContractDocument;
@@ -56,7 +57,8 @@ public final class JobBlock implements BuildingBlock<NoSettings> {
         DeclaredJobs declared = new DeclaredJobs(scheduler, handlers::formerNames, context.time());
         Contracts contracts = new Contracts(new ContractDocument(scheduler), context.json(), context.time());
         contracts.onHistory(handlers::adoptNames);
-        DefaultJobClient typed = new DefaultJobClient(raw, scheduler, handlers, contracts, context.json());
+        DefaultJobClient typed =
+                new DefaultJobClient(raw, scheduler, handlers, contracts, CheckedCodec.ofStored(context.json()));
         BooleanSupplier canDeliver = () -> context.application().get() != null || !handlers.isEmpty();
         return new Instance(
                 scheduler,

@@ -4,6 +4,8 @@ import dev.inlay.block.BlockContext;
 import dev.inlay.block.ComponentClient;
 import dev.inlay.block.ComponentSettings;
 import dev.inlay.codec.CodecException;
+import dev.inlay.codec.JsonCodec;
+import dev.inlay.codec.internal.CheckedCodec;
 import dev.inlay.codec.internal.Unicode;
 import dev.inlay.component.ComponentContext;
 import dev.inlay.error.ErrorMessages;
@@ -47,6 +49,7 @@ final class Publisher implements EventContext {
     private final String appId;
     private final Telemetry telemetry;
     private final TimeSource time;
+    private final JsonCodec json;
     private volatile @Nullable StoredContext stored;
 
     Publisher(BlockContext context) {
@@ -55,6 +58,12 @@ final class Publisher implements EventContext {
         this.appId = context.app().appId();
         this.telemetry = context.telemetry();
         this.time = context.time();
+        this.json = CheckedCodec.ofMessages(context.json());
+    }
+
+    /** Writes the data of the application's events. */
+    JsonCodec json() {
+        return json;
     }
 
     private static ComponentClient<MessageBroker> client(BlockContext context, ComponentObservation observation) {
@@ -148,14 +157,17 @@ final class Publisher implements EventContext {
             return Mono.just(Map.of());
         }
         PublishRequest any = events.values().iterator().next();
-        return batches.call(any.pubsub(), any.topic(), error -> failed(any, error), ready -> Flux.fromIterable(
-                                events.entrySet())
-                        .flatMap(
-                                event -> publish(event.getValue(), ready)
-                                        .then(Mono.<Map.Entry<String, Throwable>>empty())
-                                        .onErrorResume(error -> Mono.just(Map.entry(event.getKey(), error))),
-                                BULK_PARALLELISM)
-                        .collectMap(Map.Entry::getKey, Map.Entry::getValue))
+        return batches.call(
+                        any.pubsub(),
+                        any.topic(),
+                        error -> failed(any, error),
+                        ready -> Flux.fromIterable(events.entrySet())
+                                .flatMap(
+                                        event -> publish(event.getValue(), ready)
+                                                .then(Mono.<Map.Entry<String, Throwable>>empty())
+                                                .onErrorResume(error -> Mono.just(Map.entry(event.getKey(), error))),
+                                        BULK_PARALLELISM)
+                                .collectMap(Map.Entry::getKey, Map.Entry::getValue))
                 .onErrorResume(error -> Flux.fromIterable(events.keySet()).collectMap(id -> id, id -> error))
                 .map(failures -> inOrderOf(events.keySet(), failures));
     }

@@ -153,7 +153,7 @@ public final class PubsubBlock implements BuildingBlock<List<Subscription>> {
 
         @Override
         public PublishClient withPublisher(Function<PublishRequest, Mono<Void>> function) {
-            return new DefaultPublishClient(function, context.json(), publisher);
+            return new DefaultPublishClient(function, publisher.json(), publisher);
         }
 
         @Override

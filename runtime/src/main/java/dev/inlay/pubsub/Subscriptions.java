@@ -101,7 +101,7 @@ final class Subscriptions implements TopicRegistry, ListenerRegistry {
 
     @Override
     public PublishClient direct() {
-        return new DefaultPublishClient(this::deliver, context.json(), publisher);
+        return new DefaultPublishClient(this::deliver, publisher.json(), publisher);
     }
 
     private Mono<Void> deliver(PublishRequest request) {

@@ -1,11 +1,10 @@
 package dev.inlay.state;
 
 import dev.inlay.codec.CodecException;
-import dev.inlay.codec.JsonCodec;
 import dev.inlay.codec.TypeRef;
-import dev.inlay.codec.TypedValue;
 import dev.inlay.error.InlayException;
 import dev.inlay.error.StateError;
+import dev.inlay.internal.contract.StateValues;
 import dev.inlay.internal.failure.CallerErrors;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
@@ -27,21 +26,21 @@ final class DefaultStateClient implements StateClient {
     private static final int BULK_PARALLELISM = 100;
 
     private final RawStateClient raw;
-    private final JsonCodec codec;
+    private final StateValues values;
 
-    DefaultStateClient(RawStateClient raw, JsonCodec codec) {
+    DefaultStateClient(RawStateClient raw, StateValues values) {
         this.raw = raw;
-        this.codec = codec;
+        this.values = values;
     }
 
     @Override
     public StateClient store(String name) {
-        return new DefaultStateClient(raw.store(name), codec);
+        return new DefaultStateClient(raw.store(name), values);
     }
 
     @Override
     public StateClient immediately() {
-        return new DefaultStateClient(raw.immediately(), codec);
+        return new DefaultStateClient(raw.immediately(), values);
     }
 
     @Override
@@ -116,16 +115,25 @@ final class DefaultStateClient implements StateClient {
 
     @Override
     public Mono<Void> save(String key, Object value, StateOptions options) {
-        return Mono.defer(() -> raw.set(toStoreSet(key, value, options)))
+        return Mono.defer(() -> values.mayReplaceSkippedFields(value)
+                        ? raw.readThenWrite(
+                                client -> keepingSkippedFields(client, toStoreSet(key, value, options), value)
+                                        .flatMap(client::set))
+                        : raw.set(toStoreSet(key, value, options)))
                 .onErrorMap(error -> ofKey("save", key, error));
     }
 
     @Override
-    public Mono<Void> saveAll(Map<String, ?> values) {
+    public Mono<Void> saveAll(Map<String, ?> all) {
         return Mono.defer(() -> {
-                    List<StoreSet> writes = new ArrayList<>(values.size());
-                    values.forEach((key, value) -> writes.add(toStoreSet(key, value, StateOptions.DEFAULT)));
-                    return raw.setAll(writes);
+                    List<StoreSet> writes = new ArrayList<>(all.size());
+                    all.forEach((key, value) -> writes.add(toStoreSet(key, value, StateOptions.DEFAULT)));
+                    return all.values().stream().noneMatch(values::mayReplaceSkippedFields)
+                            ? raw.setAll(writes)
+                            : raw.readThenWrite(client -> Flux.fromIterable(writes)
+                                    .concatMap(write -> keepingSkippedFields(client, write, all.get(write.key())))
+                                    .collectList()
+                                    .flatMap(client::setAll));
                 })
                 .onErrorMap(error -> ofKeys("save", error));
     }
@@ -149,9 +157,33 @@ final class DefaultStateClient implements StateClient {
                     for (StateOperation operation : operations) {
                         steps.add(toStoreOperation(operation));
                     }
-                    return raw.transact(steps, metadata);
+                    return operations.stream()
+                                    .map(DefaultStateClient::valueOf)
+                                    .noneMatch(values::mayReplaceSkippedFields)
+                            ? raw.transact(steps, metadata)
+                            : raw.readThenWrite(client -> Flux.range(0, steps.size())
+                                    .<StoreOperation>concatMap(i -> steps.get(i) instanceof StoreSet write
+                                            ? keepingSkippedFields(client, write, valueOf(operations.get(i)))
+                                            : Mono.just(steps.get(i)))
+                                    .collectList()
+                                    .flatMap(complete -> client.transact(complete, metadata)));
                 })
                 .onErrorMap(error -> explain("execute a transaction in", storeSubject(), error));
+    }
+
+    private static @Nullable Object valueOf(StateOperation operation) {
+        return operation instanceof StateOperation.Upsert upsert ? upsert.value() : null;
+    }
+
+    /** An old replica must not erase the fields that a new one has written. */
+    private Mono<StoreSet> keepingSkippedFields(RawStateClient client, StoreSet write, @Nullable Object value) {
+        if (value == null || !values.mayReplaceSkippedFields(value)) {
+            return Mono.just(write);
+        }
+        return client.get(new StoreGet(write.key(), Consistency.STRONG, write.metadata()))
+                .map(former -> write.withValue(StateValue.json(values.withSkippedFields(
+                        value, write.value().bytes(), former.value().bytes()))))
+                .defaultIfEmpty(write);
     }
 
     private StoreOperation toStoreOperation(StateOperation operation) {
@@ -224,7 +256,7 @@ final class DefaultStateClient implements StateClient {
             return ready;
         }
         try {
-            return StateValue.json(TypedValue.encode(value, codec));
+            return StateValue.json(values.write(value));
         } catch (CodecException e) {
             throw new CodecException("state key " + key + ": " + e.getMessage(), e);
         }
@@ -245,7 +277,7 @@ final class DefaultStateClient implements StateClient {
             return (T) bytes;
         }
         try {
-            return codec.decode(bytes, type.type());
+            return values.read(bytes, type.type());
         } catch (CodecException e) {
             if (type.type() == String.class && !stored.value().json()) {
                 return (T) new String(bytes, StandardCharsets.UTF_8);

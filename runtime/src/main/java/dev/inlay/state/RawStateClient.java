@@ -4,6 +4,7 @@ import dev.inlay.annotation.InternalApi;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.Function;
 import reactor.core.publisher.Flux;
 import reactor.core.publisher.Mono;
 
@@ -24,6 +25,11 @@ public interface RawStateClient {
     /** See {@link StateClient#immediately}. */
     default RawStateClient immediately() {
         return this;
+    }
+
+    /** Makes reads and then a write with a client that stays in the subscriber's transaction, on whichever thread a read ends. */
+    default Mono<Void> readThenWrite(Function<RawStateClient, Mono<Void>> calls) {
+        return calls.apply(this);
     }
 
     /** The component name of this store. */

@@ -9,6 +9,7 @@ import dev.inlay.block.BuildingBlock;
 import dev.inlay.block.NoSettings;
 import dev.inlay.component.ComponentHandle;
 import dev.inlay.component.MetadataField;
+import dev.inlay.internal.contract.StateValues;
 import dev.inlay.pubsub.EventPreparation;
 import dev.inlay.pubsub.RawPublishClient;
 import dev.inlay.state.internal.TransactionalClients;
@@ -75,11 +76,12 @@ public record StateBlock(String defaultStore) implements BuildingBlock<NoSetting
             outbox.reload();
             migration.reload();
         });
+        StateValues values = new StateValues(context.json());
         TransactionalClients.Factory transactional = ofCaller -> {
             RawStateClient joining = new TransactionalStoreClient(raw, ofCaller, false);
             return new TransactionalClients(
-                    StateClients.of(new TransactionalStoreClient(raw, ofCaller, true), context.json()),
-                    StateClients.of(joining, context.json()),
+                    new DefaultStateClient(new TransactionalStoreClient(raw, ofCaller, true), values),
+                    new DefaultStateClient(joining, values),
                     joining);
         };
         return new Instance(transactional.create(_ -> null).bean(), raw, transactional, outbox, migration);

@@ -5,6 +5,7 @@ import dev.inlay.block.BlockContext;
 import dev.inlay.block.ComponentClient;
 import dev.inlay.codec.JsonCodec;
 import dev.inlay.component.ComponentLookup;
+import dev.inlay.internal.contract.StateValues;
 import dev.inlay.resiliency.ResiliencyPolicies;
 import dev.inlay.telemetry.Telemetry;
 import java.util.Map;
@@ -41,7 +42,7 @@ public final class StateClients {
 
     /** Creates a typed client that uses a raw one. */
     public static StateClient of(RawStateClient raw, JsonCodec codec) {
-        return new DefaultStateClient(raw, codec);
+        return new DefaultStateClient(raw, new StateValues(codec));
     }
 
     /**

@@ -34,4 +34,8 @@ public record StoreSet(
     public StoreSet(String key, StateValue value) {
         this(key, value, null, Concurrency.UNSPECIFIED, Consistency.UNSPECIFIED, null, Map.of());
     }
+
+    StoreSet withValue(StateValue other) {
+        return new StoreSet(key, other, etag, concurrency, consistency, ttl, metadata);
+    }
 }

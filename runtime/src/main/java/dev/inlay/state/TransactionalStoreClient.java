@@ -62,6 +62,11 @@ final class TransactionalStoreClient implements RawStateClient {
     }
 
     @Override
+    public Mono<Void> readThenWrite(Function<RawStateClient, Mono<Void>> calls) {
+        return write(calls);
+    }
+
+    @Override
     public String storeName() {
         return plain.storeName();
     }

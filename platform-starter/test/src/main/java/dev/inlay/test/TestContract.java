@@ -13,7 +13,7 @@ import org.slf4j.LoggerFactory;
 import org.springframework.context.ApplicationContext;
 
 /**
- * Checks before a deployment that changed code still understands the work which is stored: tasks, jobs, events, actors and workflows. It
+ * Checks before a deployment that changed code still understands the work which is stored: state, tasks, jobs, events, actors and workflows. It
  * works in any test that starts the whole application, with {@link InlayTest @InlayTest} or {@code @SpringBootTest}.
  */
 public final class TestContract {
@@ -34,7 +34,7 @@ public final class TestContract {
     public static void assertCompatible(ApplicationContext context, String file) {
         Path path = Path.of(file);
         List<ContractEntry> current =
-                context.getBean(InlayRuntime.class).client(Contracts.class).entries();
+                context.getBean(InlayRuntime.class).client(Contracts.class).entriesWith(StateTypes.of(context));
         boolean exists = Files.exists(path);
         List<ContractChange> changes =
                 ContractComparison.compare(exists ? ContractFile.read(path) : List.of(), current);

@@ -21,8 +21,8 @@ import reactor.core.publisher.Mono;
 /**
  * An active actor: its object and its memory.
  *
- * <p>Its memory is equal to the store after each call. If that is not certain, because changes could not be saved or a call was
- * cancelled, the activation is lost, and the next call needs another one.
+ * <p>Its memory is equal to the store after each call. If that is not certain, because changes could not be saved, a call was
+ * cancelled, or the fields of the object may have the changes of a failed call, the activation is lost, and the next call needs another one.
  */
 final class Activation {
 
@@ -46,13 +46,15 @@ final class Activation {
      * What all activations share.
      *
      * @param client the client for state, reminders and timers
+     * @param results writes the results of methods
      */
     record Environment(
             RawActorClient client,
             MethodRunner runner,
             ActorDependencies dependencies,
             ActorMessaging messaging,
-            ActorContracts contracts) {
+            ActorContracts contracts,
+            JsonCodec results) {
 
         ActorOutbox newOutbox(ActorKey actor) {
             return new ActorOutbox(actor, client, messaging);
@@ -123,7 +125,7 @@ final class Activation {
         return Mono.defer(() -> {
             Mono<Object> code = run(method, arguments);
             return method.isReadOnly()
-                    ? mapResult(code, result -> convert.apply(result, memory.codec()))
+                    ? mapResult(code, result -> convert.apply(result, environment.results()))
                             .onErrorMap(MethodFailure::of)
                     : finish(memory.begin(), code, convert, onLost);
         });
@@ -160,9 +162,12 @@ final class Activation {
     }
 
     private <T> Mono<T> finish(ActorMemory.Call call, Mono<Object> code, Conversion<T> convert, Runnable onLost) {
-        Mono<T> saved = mapResult(code, result -> memory.end(call, codec -> convert.apply(result, codec)))
+        Mono<T> saved = mapResult(
+                        code, result -> memory.end(call, environment.results(), codec -> convert.apply(result, codec)))
                 .onErrorMap(error -> {
-                    memory.discard(call);
+                    if (!memory.discard(call)) {
+                        isLost = true;
+                    }
                     return MethodFailure.of(error);
                 })
                 .flatMap(finished -> finished.changes().isEmpty()

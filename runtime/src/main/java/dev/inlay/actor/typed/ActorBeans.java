@@ -1,6 +1,7 @@
 package dev.inlay.actor.typed;
 
 import dev.inlay.actor.ActorHost;
+import dev.inlay.actor.ActorHost.TriggerResult;
 import dev.inlay.actor.ActorKey;
 import dev.inlay.actor.ActorMethodNotFoundException;
 import dev.inlay.actor.ActorTrigger;
@@ -10,6 +11,7 @@ import dev.inlay.annotation.InternalApi;
 import dev.inlay.app.ReminderData;
 import dev.inlay.codec.GuardedCodec;
 import dev.inlay.codec.JsonCodec;
+import dev.inlay.codec.internal.CheckedCodec;
 import dev.inlay.error.InlayException;
 import dev.inlay.internal.call.BackgroundMethod;
 import dev.inlay.internal.call.ReminderMethods;
@@ -128,8 +130,8 @@ public final class ActorBeans implements ActorHost {
                 }));
         CallerContext.load();
         this.client = client;
-        this.codec = new GuardedCodec(codec);
-        this.responses = new Responses(this.codec);
+        this.codec = new GuardedCodec(CheckedCodec.ofStored(codec));
+        this.responses = new Responses(new GuardedCodec(CheckedCodec.ofMessages(codec)));
         ActorContracts declared = new ActorContracts(types, contracts, this.codec);
         this.withoutMethod = new RemindersWithoutMethod(client, this.codec, time, declared::isReminderOfPeer);
         StoredContext stored = StoredContext.NONE;
@@ -146,7 +148,8 @@ public final class ActorBeans implements ActorHost {
                 new MethodRunner(blocking, dependencies, reminders::get),
                 dependencies,
                 new ActorMessaging(clients, stored, time),
-                declared);
+                declared,
+                responses.codec());
     }
 
     private ActorClass type(ActorKey actor) {

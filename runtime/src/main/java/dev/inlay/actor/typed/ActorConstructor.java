@@ -3,16 +3,21 @@ package dev.inlay.actor.typed;
 import dev.inlay.actor.ActorContext;
 import dev.inlay.actor.ActorState;
 import dev.inlay.actor.StateKey;
+import dev.inlay.codec.internal.Supertypes;
 import java.lang.reflect.Constructor;
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Modifier;
 import java.lang.reflect.Parameter;
 import java.lang.reflect.ParameterizedType;
+import java.lang.reflect.Type;
+import java.math.BigDecimal;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Set;
+import java.util.UUID;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import reactor.core.Exceptions;
 
@@ -23,6 +28,9 @@ import reactor.core.Exceptions;
  * @param values the values of the state that it has, in the order of their parameters
  */
 record ActorConstructor(Constructor<?> constructor, List<Parameter> parameters, List<StateType> values) {
+
+    private static final Set<Class<?>> IMMUTABLE =
+            Set.of(String.class, Boolean.class, Integer.class, Long.class, Double.class, BigDecimal.class, UUID.class);
 
     static ActorConstructor of(Class<?> type) {
         boolean isInner = type.isMemberClass() && !Modifier.isStatic(type.getModifiers());
@@ -65,9 +73,27 @@ record ActorConstructor(Constructor<?> constructor, List<Parameter> parameters, 
                         "it has two values with the key '" + key
                                 + "' in its state (expected: @StateKey with another key on one of them)");
             }
-            values.add(new StateType(key, state.getActualTypeArguments()[0]));
+            Type valueType = state.getActualTypeArguments()[0];
+            values.add(new StateType(key, valueType, !isImmutable(valueType) && hasFieldForValues(type, parameters)));
         }
         return values;
+    }
+
+    /** A field with the type of a constructor parameter has what was injected. */
+    private static boolean hasFieldForValues(Class<?> actor, List<Parameter> parameters) {
+        return Supertypes.of(actor)
+                .flatMap(owner -> Stream.of(owner.getDeclaredFields()))
+                .filter(field -> !Modifier.isStatic(field.getModifiers()) && !isImmutable(field.getType()))
+                .anyMatch(field -> parameters.stream()
+                        .noneMatch(parameter -> parameter.getParameterizedType().equals(field.getGenericType())));
+    }
+
+    private static boolean isImmutable(Type type) {
+        return type instanceof Class<?> plain
+                && (plain.isPrimitive()
+                        || plain.isEnum()
+                        || IMMUTABLE.contains(plain)
+                        || plain.getPackageName().equals("java.time"));
     }
 
     boolean takesContext() {

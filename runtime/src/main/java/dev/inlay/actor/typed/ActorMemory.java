@@ -97,10 +97,6 @@ final class ActorMemory implements HeldValue.TurnState {
         }
     }
 
-    JsonCodec codec() {
-        return codec;
-    }
-
     /** The values in the order of {@link ActorConstructor#values()}. */
     List<HeldValue> values() {
         return values;
@@ -146,8 +142,8 @@ final class ActorMemory implements HeldValue.TurnState {
      *
      * @param result converts the result with this codec; if that fails, the call has not ended
      */
-    synchronized <T> Finished<T> end(Call call, Function<JsonCodec, T> result) {
-        JsonCodec shared = new SharedEncoding(codec);
+    synchronized <T> Finished<T> end(Call call, JsonCodec results, Function<JsonCodec, T> result) {
+        SharedEncoding shared = new SharedEncoding(codec, results, values);
         return new Finished<>(result.apply(shared), changes(call, shared));
     }
 
@@ -212,8 +208,12 @@ final class ActorMemory implements HeldValue.TurnState {
         }
     }
 
-    /** Ends a call that has failed, and undoes its changes. */
-    synchronized void discard(Call call) {
+    /**
+     * Ends a call that has failed, and undoes its changes.
+     *
+     * @return false if the fields of the actor's object may still have them
+     */
+    synchronized boolean discard(Call call) {
         List<@Nullable Object> earlier = call.values;
         if (earlier != null && outermost != null) {
             int i = 0;
@@ -221,12 +221,16 @@ final class ActorMemory implements HeldValue.TurnState {
                 value.restore(earlier.get(i++));
             }
             wakeups.restore(call.wakeups);
-            return;
+            return true;
         }
-        values.forEach(HeldValue::discard);
+        boolean isUndone = true;
+        for (HeldValue value : values) {
+            isUndone &= value.discard();
+        }
         reminderCalled(null);
         wakeups.restore(null);
         outermost = null;
+        return isUndone;
     }
 
     /**
@@ -237,8 +241,7 @@ final class ActorMemory implements HeldValue.TurnState {
      */
     synchronized boolean cancel(Call call) {
         if (call.values != null && outermost != null) {
-            discard(call);
-            return true;
+            return discard(call);
         }
         return outermost == null && !isSaving;
     }

@@ -6,6 +6,7 @@ import dev.inlay.codec.JsonCodec;
 import dev.inlay.internal.contract.ContractReader;
 import dev.inlay.internal.contract.NewerFields;
 import dev.inlay.state.StateValue;
+import java.lang.reflect.Type;
 import java.util.Arrays;
 import java.util.Map;
 import java.util.Objects;
@@ -31,6 +32,10 @@ final class HeldValue implements ActorState<Object> {
     private final TurnState turn;
     private byte @Nullable [] stored;
     private @Nullable Object value;
+
+    /** The object that {@code stored} was read into or written from. */
+    private @Nullable Object saved;
+
     private boolean isUsed;
     private boolean isNormalized;
     private byte @Nullable [] next;
@@ -56,6 +61,18 @@ final class HeldValue implements ActorState<Object> {
         this.turn = turn;
         this.stored = stored;
         this.value = stored == null ? null : type.read(stored, codec);
+        this.saved = value;
+        if (type.mayBeInField()) {
+            normalize();
+        }
+    }
+
+    /** Other writers may order the fields differently, which is no change. */
+    private void normalize() {
+        if (!isNormalized && stored != null && value != null) {
+            stored = type.write(value, codec);
+        }
+        isNormalized = true;
     }
 
     /** Whether the actor may change anything now. */
@@ -70,11 +87,7 @@ final class HeldValue implements ActorState<Object> {
     @Override
     public Optional<Object> get() {
         if (value != null && turn.isChangeable()) {
-            if (!isNormalized) {
-                // Other writers may order the fields differently, which is no change.
-                stored = stored == null ? null : type.write(value, codec);
-                isNormalized = true;
-            }
+            normalize();
             isUsed = true;
         }
         return Optional.ofNullable(value);
@@ -102,7 +115,7 @@ final class HeldValue implements ActorState<Object> {
     /** The change since the last {@link #saved}; null if there is none. */
     @Nullable StateChange change(JsonCodec writer) {
         Object current = value;
-        next = !isUsed ? stored : current == null ? null : type.write(current, writer);
+        next = !isUsed && !type.mayBeInField() ? stored : current == null ? null : type.write(current, writer);
         byte[] json = next;
         nextNewer = newer;
         if (Arrays.equals(json, stored) && (newer == null || !isDeleted)) {
@@ -118,19 +131,42 @@ final class HeldValue implements ActorState<Object> {
     /** The last {@link #change} is in the store. */
     void saved() {
         stored = next;
+        saved = value;
         newer = nextNewer;
         isDeleted = false;
         isNormalized |= isUsed;
         isUsed = false;
     }
 
-    /** Undoes all changes since the last {@link #saved}. */
-    void discard() {
-        if (isUsed) {
+    /**
+     * Undoes all changes since the last {@link #saved}.
+     *
+     * @return false if a field of the actor may still have a changed object
+     */
+    boolean discard() {
+        boolean isChanged = type.mayBeInField() ? isChanged() : isUsed;
+        if (isChanged) {
             value = stored == null ? null : type.read(stored, codec);
-            isUsed = false;
-            isDeleted = false;
+            saved = value;
         }
+        isUsed = false;
+        isDeleted = false;
+        return !isChanged || !type.mayBeInField();
+    }
+
+    @SuppressWarnings("ReferenceEquality") // A field of the actor may refer to either object.
+    private boolean isChanged() {
+        try {
+            return value != saved || (value != null && !Arrays.equals(type.write(value, codec), stored));
+        } catch (RuntimeException unwritable) {
+            return true;
+        }
+    }
+
+    /** Whether this very object is the value, and has its declared type. */
+    @SuppressWarnings("ReferenceEquality")
+    boolean has(@Nullable Object object, Type declared) {
+        return object == value && type.type().equals(declared);
     }
 
     /** The value, for {@link #restore}. */

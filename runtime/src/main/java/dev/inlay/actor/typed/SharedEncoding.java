@@ -2,6 +2,7 @@ package dev.inlay.actor.typed;
 
 import dev.inlay.codec.JsonCodec;
 import java.lang.reflect.Type;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -11,23 +12,30 @@ import org.jspecify.annotations.Nullable;
 final class SharedEncoding implements JsonCodec {
 
     private final JsonCodec codec;
+    private final JsonCodec results;
+    private final List<HeldValue> state;
     private @Nullable Encoded first;
 
     private record Encoded(@Nullable Object value, Type type, byte[] json) {}
 
-    SharedEncoding(JsonCodec codec) {
+    /** @param codec for the state, which accepts fewer values than that for results */
+    SharedEncoding(JsonCodec codec, JsonCodec results, List<HeldValue> state) {
         this.codec = codec;
+        this.results = results;
+        this.state = state;
     }
 
     @Override
     public byte[] encode(@Nullable Object value) {
-        return codec.encode(value);
+        return results.encode(value);
     }
 
     @Override
     @SuppressWarnings("ReferenceEquality") // equal objects can have different JSON
     public byte[] encode(@Nullable Object value, Type type) {
-        if (first == null) {
+        if (!isState(value, type)) {
+            return results.encode(value, type);
+        } else if (first == null) {
             first = new Encoded(value, type, codec.encode(value, type));
             return first.json();
         }
@@ -35,6 +43,15 @@ final class SharedEncoding implements JsonCodec {
         return first.value() == value && first.type().equals(type)
                 ? first.json().clone()
                 : codec.encode(value, type);
+    }
+
+    private boolean isState(@Nullable Object value, Type type) {
+        for (int i = 0; i < state.size(); i++) {
+            if (state.get(i).has(value, type)) {
+                return true;
+            }
+        }
+        return false;
     }
 
     @Override

@@ -10,11 +10,17 @@ final class StateType {
 
     private final String key;
     private final Type type;
-    private volatile boolean isReadable;
+    private final boolean mayBeInField;
 
-    StateType(String key, Type type) {
+    StateType(String key, Type type, boolean mayBeInField) {
         this.key = key;
         this.type = type;
+        this.mayBeInField = mayBeInField;
+    }
+
+    /** Whether the actor may keep the value or a part of it in a field, and so change it without asking its {@code ActorState}. */
+    boolean mayBeInField() {
+        return mayBeInField;
     }
 
     String key() {
@@ -36,16 +42,11 @@ final class StateType {
         }
     }
 
-    /**
-     * Writes a value as JSON. The first one is also read again: a type that can only be written would otherwise be noticed when
-     * the actor is activated the next time, and its state would be lost.
-     */
     byte[] write(Object value, JsonCodec codec) {
-        byte[] json = codec.encode(value, type);
-        if (!isReadable) {
-            read(json, codec);
-            isReadable = true;
+        try {
+            return codec.encode(value, type);
+        } catch (CodecException e) {
+            throw new CodecException("the value '" + key + "' in the state cannot be saved: " + e.getMessage(), e);
         }
-        return json;
     }
 }

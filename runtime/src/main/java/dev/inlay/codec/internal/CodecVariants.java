@@ -11,10 +11,15 @@ public interface CodecVariants {
     enum Variant {
         /** The mapper itself. */
         PLAIN,
-        /** Reads sets in their order, a flag such as {@code isPaid}, and offsets unless the mapper has a time zone. */
-        FAITHFUL,
-        /** Also reads all offsets, and what {@link #EXTENDED} adds. */
+        /**
+         * Reads sets in their order, all offsets, a flag such as {@code isPaid}, and what {@link #EXTENDED} adds. Histories are replayed with it,
+         * so it must not read more.
+         */
         EXACT,
+        /** Also reads a final field that has a getter, which Jackson 3 would skip. */
+        COMPLETE,
+        /** The same, but converts times to the time zone of a mapper that has one. */
+        FAITHFUL,
         /** Writes the regions of time zones, the names of {@link SealedTypes}, and {@link MarkedDecimals}. Not for reading. */
         EXTENDED,
         /**
@@ -32,6 +37,11 @@ public interface CodecVariants {
 
     /** How the mapper reads this type. */
     TypeOutline outline(Type type);
+
+    /** False for a codec that the application has written. */
+    static boolean exist(JsonCodec codec) {
+        return codec instanceof GuardedCodec guarded ? exist(guarded.unguarded()) : codec instanceof CodecVariants;
+    }
 
     static JsonCodec of(JsonCodec codec, Variant variant) {
         if (codec instanceof GuardedCodec guarded) {

@@ -34,15 +34,12 @@ final class Jackson2Reading extends SimpleModule {
 
     private final SerializationConfig writing;
 
-    /** @param readsAdditions those of {@link Jackson2Additions} */
-    Jackson2Reading(SerializationConfig writing, boolean readsAdditions) {
+    Jackson2Reading(SerializationConfig writing) {
         super("inlay-reading");
         this.writing = writing;
         createAs(HashSet.class, LinkedHashSet::new);
         createAs(HashMap.class, LinkedHashMap::new);
-        if (readsAdditions) {
-            setDeserializerModifier(new Additions());
-        }
+        setDeserializerModifier(new Additions());
     }
 
     private void createAs(Class<?> type, Supplier<Object> ordered) {

@@ -36,7 +36,7 @@ public final class Jackson2Variants implements CodecVariants {
         return switch (variant) {
             case EXTENDED -> withAdditions(copy);
             case NEUTRAL -> Jackson2Neutral.apply(reading(withAdditions(copy), true));
-            default -> reading(copy, variant == Variant.EXACT);
+            default -> reading(copy, variant != Variant.FAITHFUL);
         };
     }
 
@@ -47,11 +47,11 @@ public final class Jackson2Variants implements CodecVariants {
                 .disable(SerializationFeature.WRITE_DATES_AS_TIMESTAMPS);
     }
 
-    private ObjectMapper reading(ObjectMapper copy, boolean isExact) {
-        if (isExact || !mapper.getDeserializationConfig().hasExplicitTimeZone()) {
+    private ObjectMapper reading(ObjectMapper copy, boolean keepsOffsets) {
+        if (keepsOffsets || !mapper.getDeserializationConfig().hasExplicitTimeZone()) {
             copy.disable(DeserializationFeature.ADJUST_DATES_TO_CONTEXT_TIME_ZONE);
         }
-        return copy.registerModule(new Jackson2Reading(mapper.getSerializationConfig(), isExact));
+        return copy.registerModule(new Jackson2Reading(mapper.getSerializationConfig()));
     }
 
     @Override

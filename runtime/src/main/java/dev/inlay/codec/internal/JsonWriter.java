@@ -75,7 +75,7 @@ public abstract class JsonWriter {
     }
 
     /** Whether the type names a class for all that a value contains, unlike {@code List<T>} or {@code Map<String, Object>}. */
-    private static boolean isComplete(Type type) {
+    static boolean isComplete(Type type) {
         if (type instanceof ParameterizedType generic) {
             return Arrays.stream(generic.getActualTypeArguments()).allMatch(JsonWriter::isComplete);
         } else if (type instanceof WildcardType wildcard) {

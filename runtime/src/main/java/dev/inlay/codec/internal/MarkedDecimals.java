@@ -17,4 +17,10 @@ public final class MarkedDecimals {
     public static boolean isMarked(String number) {
         return number.endsWith("E0") || number.contains("E+");
     }
+
+    /** Whether a reader that takes the number for a double has all its digits. */
+    static boolean fitsDouble(BigDecimal number) {
+        double nearest = number.doubleValue();
+        return Double.isFinite(nearest) && BigDecimal.valueOf(nearest).compareTo(number) == 0;
+    }
 }

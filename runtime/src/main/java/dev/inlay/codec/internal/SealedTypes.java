@@ -1,5 +1,6 @@
 package dev.inlay.codec.internal;
 
+import com.fasterxml.jackson.annotation.JsonTypeInfo;
 import java.lang.reflect.Modifier;
 import java.lang.reflect.Type;
 import java.util.HashMap;
@@ -14,10 +15,25 @@ public final class SealedTypes {
     /** Has the simple name of the class. It differs from Jackson's own properties, which an annotated field may add. */
     public static final String PROPERTY = "@subtype";
 
+    private static final ClassValue<Boolean> NEEDS_NAME = new ClassValue<>() {
+        @Override
+        protected Boolean computeValue(Class<?> type) {
+            return !type.isEnum()
+                    && !Supertypes.isOfJdk(type)
+                    && isMember(type)
+                    && Supertypes.of(type).noneMatch(each -> each.isAnnotationPresent(JsonTypeInfo.class));
+        }
+    };
+
     private SealedTypes() {}
 
     public static boolean isMember(Class<?> type) {
         return Supertypes.of(type).skip(1).anyMatch(Class::isSealed);
+    }
+
+    /** Whether a reader of one of its sealed supertypes has no type id to go by. */
+    static boolean needsName(Class<?> type) {
+        return NEEDS_NAME.get(type);
     }
 
     /** Null unless exactly one class has the name. */

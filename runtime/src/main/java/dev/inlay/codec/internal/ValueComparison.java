@@ -22,7 +22,7 @@ import java.util.concurrent.atomic.AtomicReference;
 import org.jspecify.annotations.Nullable;
 
 /** Compares two values by their contents, so that their classes need no {@code equals}. A difference has paths and types, and never data. */
-public final class ValueComparison {
+final class ValueComparison {
 
     private static final int MAX_DEPTH = 200;
 
@@ -32,17 +32,23 @@ public final class ValueComparison {
     private static final String CHANGED = " arrives with another value";
 
     private final JsonCodec writer;
+    private final boolean isStrict;
 
     private final IdentityHashMap<Object, Object> visited = new IdentityHashMap<>(4);
     private int depth;
 
-    private ValueComparison(JsonCodec writer) {
+    private ValueComparison(JsonCodec writer, boolean isStrict) {
+        this.isStrict = isStrict;
         this.writer = writer;
     }
 
-    /** What a round trip has lost against the will of the application, as {@code .lines[].price arrives as null}; null if nothing. */
-    public static @Nullable String loss(@Nullable Object sent, @Nullable Object arrived, JsonCodec writer) {
-        return new ValueComparison(writer).compare(sent, arrived);
+    /**
+     * What a round trip has lost against the will of the application, as {@code .lines[].price arrives as null}; null if nothing.
+     *
+     * @param isStrict whether a private field without accessors and the zone of a {@code Calendar} count
+     */
+    static @Nullable String loss(@Nullable Object sent, @Nullable Object arrived, JsonCodec writer, boolean isStrict) {
+        return new ValueComparison(writer, isStrict).compare(sent, arrived);
     }
 
     static boolean isOfJdk(Class<?> type) {
@@ -75,7 +81,7 @@ public final class ValueComparison {
     }
 
     /** Reading a collection or a proxy of Hibernate could load it, and Jackson's module leaves out what is not loaded on purpose. */
-    private static boolean isLazy(@Nullable Object value) {
+    static boolean isLazy(@Nullable Object value) {
         String name = value == null ? "" : value.getClass().getName();
         return name.startsWith("org.hibernate.collection.") || name.contains("$HibernateProxy");
     }
@@ -106,6 +112,8 @@ public final class ValueComparison {
             return compare(one.get(), other.get());
         } else if (isEquivalent(sent, arrived)) {
             return null;
+        } else if (isStrict && sent instanceof Calendar && arrived instanceof Calendar) {
+            return " arrives in another time zone";
         }
         Class<?> type = arrived.getClass();
         if (sent.getClass() != type && !(sent.getClass().isAnonymousClass() && type.isInstance(sent))) {
@@ -125,13 +133,13 @@ public final class ValueComparison {
 
     /** For the types of the JDK whose implementations stand for each other. */
     @SuppressWarnings("JavaUtilDate") // The application has chosen the type.
-    private static boolean isEquivalent(Object sent, Object arrived) {
+    private boolean isEquivalent(Object sent, Object arrived) {
         if (sent instanceof BigDecimal one && arrived instanceof BigDecimal other) {
             return one.compareTo(other) == 0;
         } else if (sent instanceof Date one && arrived instanceof Date other) {
             return one.getTime() == other.getTime() && nanosInMillisecond(one) == nanosInMillisecond(other);
         } else if (sent instanceof Calendar one && arrived instanceof Calendar other) {
-            return one.compareTo(other) == 0;
+            return one.compareTo(other) == 0 && (!isStrict || one.getTimeZone().hasSameRules(other.getTimeZone()));
         }
         return sent instanceof CharSequence one && arrived instanceof String other && other.contentEquals(one);
     }
@@ -179,7 +187,7 @@ public final class ValueComparison {
 
     private @Nullable String fields(Object sent, Object arrived) {
         for (ValueField each : ValueField.allOf(arrived.getClass())) {
-            String difference = each.isExpected() ? field(each, sent, arrived) : null;
+            String difference = each.isExpected() || (isStrict && each.isHidden()) ? field(each, sent, arrived) : null;
             // A class knows best whether a field without a getter is part of its value.
             if (difference != null && (each.getter() != null || !sent.equals(arrived))) {
                 return "." + each.field().getName() + difference;

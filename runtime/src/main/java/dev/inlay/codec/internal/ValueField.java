@@ -11,6 +11,7 @@ import java.lang.reflect.AnnotatedElement;
 import java.lang.reflect.Field;
 import java.lang.reflect.Method;
 import java.lang.reflect.Modifier;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Set;
@@ -21,8 +22,9 @@ import org.jspecify.annotations.Nullable;
  * A field that a {@link ValueComparison} looks at.
  *
  * @param isExpected whether its value should arrive: it is neither a private cache, nor left out or converted on purpose
+ * @param isHidden whether only the lack of accessors makes it look like a cache, and not its name
  */
-record ValueField(Field field, @Nullable Method getter, boolean isExpected) {
+record ValueField(Field field, @Nullable Method getter, boolean isExpected, boolean isHidden) {
 
     /** By simple names, because some have another package in each generation of Jackson. */
     private static final Set<String> CONVERSIONS = Set.of(
@@ -62,6 +64,21 @@ record ValueField(Field field, @Nullable Method getter, boolean isExpected) {
         return ALL.get(type);
     }
 
+    /** The values of the fields that should arrive and have a getter. */
+    static List<@Nullable Object> valuesOf(Object owner) {
+        List<@Nullable Object> values = new ArrayList<>();
+        for (ValueField each : allOf(owner.getClass())) {
+            if (each.isExpected && (each.getter != null || Modifier.isPublic(each.field.getModifiers()))) {
+                try {
+                    values.add(each.field.get(owner));
+                } catch (IllegalAccessException e) {
+                    throw new LinkageError("the field " + each.field.getName() + " was accessible before", e);
+                }
+            }
+        }
+        return values;
+    }
+
     private static ValueField describe(Field field, List<Class<?>> owners, List<Method> methods) {
         String stem = stem(field.getName());
         List<Method> accessors = methods.stream()
@@ -95,11 +112,15 @@ record ValueField(Field field, @Nullable Method getter, boolean isExpected) {
                 || annotations.stream().anyMatch(ValueField::converts)
                 || owners.stream().anyMatch(owner -> leavesOut(owner, names))
                 || Supertypes.of(field.getType()).anyMatch(type -> type.isAnnotationPresent(JsonIgnoreType.class));
-        return new ValueField(field, getter, !isCache && !isLeftOut);
+        return new ValueField(
+                field,
+                getter,
+                !isCache && !isLeftOut,
+                isCache && !isLeftOut && !stem.matches("hash|.*(hashcode|tostring|cache|memo).*"));
     }
 
     /** Is the same for a field, its accessors, and its property under each naming strategy. */
-    private static String stem(String name) {
+    static String stem(String name) {
         return name.replaceFirst("^(get|set|is)(Is)?(?=[\\p{Lu}_])", "")
                 .replaceAll("[-_.]", "")
                 .toLowerCase(Locale.ROOT);

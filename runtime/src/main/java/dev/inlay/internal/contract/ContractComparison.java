@@ -59,7 +59,13 @@ public final class ContractComparison {
         String keep = "if it was removed, keep it until its stored work has ended";
         String rename = "if it was renamed, add its old name to the formerNames of its annotation; " + keep;
         return switch (kind) {
-            case SCHEDULE, LISTENER, WORKFLOW_VALUE -> null;
+            case SCHEDULE, LISTENER, WORKFLOW_VALUE, STATE -> null;
+            case ENTITY ->
+                new Harm(
+                        change,
+                        "its repository no longer finds the stored entities",
+                        "if its class was renamed or moved, annotate it with @KeySpace(\"" + name + "\")",
+                        true);
             case TASK -> new Harm(change, "its stored tasks wait", rename, true);
             case JOB -> new Harm(change, "its jobs wait for an hour, and then fail", rename, true);
             case REMINDER -> new Harm(change, "its stored reminders do not fire", rename, true);
@@ -119,7 +125,9 @@ public final class ContractComparison {
     private static Harm harm(Difference difference, WorkKind kind) {
         String field = difference.field();
         String cure = difference.cure();
-        String unreadable = "stored work cannot be read, so it waits";
+        boolean isState = kind == WorkKind.STATE || kind == WorkKind.ENTITY;
+        String outcome = isState ? "so its read fails" : "so it waits";
+        String unreadable = "stored work cannot be read, " + outcome;
         return switch (difference.type()) {
             case ADDED, REQUIRED -> new Harm(field + " is new and required", unreadable, cure, true);
             case REMOVED ->
@@ -132,14 +140,14 @@ public final class ContractComparison {
             case RENAMED ->
                 new Harm(
                         field + " is gone, and the code has " + difference.quotedOthers() + " instead",
-                        "stored work would run without its value, so it waits",
+                        "stored work would run without its value, " + outcome,
                         cure,
                         true);
             case RETYPED ->
                 new Harm(
                         difference.place() + " has changed from " + difference.name() + " to "
                                 + difference.others().get(0),
-                        "stored work whose value does not fit would get another value, so it waits",
+                        "stored work whose value does not fit would get another value, " + outcome,
                         cure,
                         true);
             case UNKNOWN_CONSTANT, UNKNOWN_SUBTYPE ->

@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Queue;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.function.Consumer;
@@ -35,6 +36,7 @@ public final class Contracts {
     private final JsonCodec json;
     private final TimeSource time;
     private final Queue<ContractReader> readers = new ConcurrentLinkedQueue<>();
+    private final Queue<Declaration> unpublished = new ConcurrentLinkedQueue<>();
     private final Set<String> lookedUp = ConcurrentHashMap.newKeySet();
     private volatile Consumer<List<ContractEntry>> historyListener = entries -> {};
     private volatile ContractMembers members = ContractMembers.NONE;
@@ -101,6 +103,21 @@ public final class Contracts {
             publish().subscribe();
         }
         return reader;
+    }
+
+    /** Adds an entry that only {@link #entriesWith} has, because {@link StateValues} needs no history to read its values. */
+    public void describe(Declaration declaration) {
+        unpublished.add(declaration);
+    }
+
+    /** For a test: the {@link #entries}, those that are only described, and these. */
+    public List<ContractEntry> entriesWith(List<Declaration> more) {
+        Map<String, ContractEntry> byKey = new TreeMap<>();
+        Stream.concat(
+                        entries().stream(),
+                        Stream.concat(unpublished.stream(), more.stream()).map(each -> each.describe(shapes())))
+                .forEach(entry -> byKey.putIfAbsent(entry.key(), entry));
+        return List.copyOf(byKey.values());
     }
 
     /** The stamp for work that this instance stores, but does not handle. May load classes. */

@@ -44,6 +44,16 @@ final class StoredJson {
         }
     }
 
+    /** False also if it is not JSON. */
+    static boolean isCoveredBy(KnownFields known, byte[] json) {
+        try (JsonParser parser = FACTORY.createParser(json)) {
+            parser.nextToken();
+            return known.covers(parser);
+        } catch (IOException notJson) {
+            return false;
+        }
+    }
+
     private static @Nullable Object value(JsonParser parser, @Nullable JsonToken token) throws IOException {
         if (token == JsonToken.START_OBJECT) {
             Map<String, @Nullable Object> fields = new LinkedHashMap<>();

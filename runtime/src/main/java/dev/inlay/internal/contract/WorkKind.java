@@ -16,7 +16,11 @@ public enum WorkKind {
     UPDATE,
     ACTIVITY,
     /** A type that a workflow passes to {@code WorkflowContext.once}. */
-    WORKFLOW_VALUE;
+    WORKFLOW_VALUE,
+    /** A type as which a bean reads state. Only the file of a test has this kind and the next. */
+    STATE,
+    /** The class of a repository, named by its key space. */
+    ENTITY;
 
     /** One word, as {@code actor-state}. */
     public String label() {
@@ -30,6 +34,6 @@ public enum WorkKind {
 
     /** Whether a caller gets a failure while a value is not read. Other work just runs later. */
     boolean failsCalls() {
-        return this == ACTOR_STATE;
+        return this == ACTOR_STATE || this == STATE || this == ENTITY;
     }
 }

@@ -285,7 +285,8 @@ class ActorStateTests {
         LocalActors drawings = new LocalActors(DrawingActor.class);
         ActorKey drawing = new ActorKey("Drawing", "1");
         assertThatThrownBy(() -> drawings.client.blocking().invoke(drawing, "draw", null, Void.class))
-                .hasMessageContaining("the value 'state' in the state cannot be read as " + Shape.class.getName());
+                .hasMessageContainingAll(
+                        "the value 'state'", Shape.class.getName() + " cannot be read", "@JsonTypeInfo");
         assertThat(drawings.state(drawing)).isEmpty();
     }
 

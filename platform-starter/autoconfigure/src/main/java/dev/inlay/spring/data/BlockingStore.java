@@ -8,7 +8,6 @@ import dev.inlay.state.StateClient;
 import dev.inlay.state.StateEntry;
 import dev.inlay.state.StateFeature;
 import dev.inlay.state.StateOptions;
-import dev.inlay.state.StateValue;
 import dev.inlay.time.BlockingCalls;
 import java.util.List;
 import java.util.Objects;
@@ -46,8 +45,8 @@ final class BlockingStore {
         return Objects.requireNonNull(await(state.getAll(keys, TypeRef.of(type)).collectList()));
     }
 
-    void save(String key, byte[] json, StateOptions options) {
-        await(state.save(key, StateValue.json(json), options));
+    void save(String key, Object entity, StateOptions options) {
+        await(state.save(key, entity, options));
     }
 
     void delete(String key, StateOptions options) {

@@ -111,32 +111,27 @@ final class Entities<T> {
         S entity = type.id(given) == null ? type.withId(given, type.newId()) : given;
         String key = type.key(type.id(entity));
         if (!type.isVersioned()) {
-            store.save(key, codec.encode(entity), StateOptions.DEFAULT);
+            store.save(key, entity, StateOptions.DEFAULT);
             return entity;
         }
         store.requireEtags();
         Object version = type.version(entity);
         StateOptions condition = version == null ? StateOptions.ifAbsent() : ifUnchanged(key, version);
         Object counter = type.hasEtagVersion() ? null : type.nextCounter(version);
-        byte[] json = encode(entity, counter, version);
+        // A mutable entity keeps its version unless the write succeeds.
+        T written = type.withVersion(entity, counter);
+        byte[] json;
         try {
-            store.save(key, json, condition);
+            store.save(key, written, condition);
+            json = counter == null ? codec.encode(written) : new byte[0];
         } catch (EtagMismatchException e) {
             throw version == null
                     ? new DuplicateKeyException(key + " exists (cure: read it, and save it with its version)", e)
                     : conflict(key, e);
-        }
-        return type.withVersion(entity, counter == null ? etagOf(key, json) : counter);
-    }
-
-    /** A mutable entity keeps its version until the write has succeeded. */
-    private byte[] encode(T entity, @Nullable Object stored, @Nullable Object version) {
-        T written = type.withVersion(entity, stored);
-        try {
-            return codec.encode(written);
         } finally {
             type.withVersion(written, version);
         }
+        return type.withVersion(entity, counter == null ? etagOf(key, json) : counter);
     }
 
     /** Reads also if the version is the ETag, because a store may accept any ETag for a key that has been deleted. */
@@ -156,10 +151,10 @@ final class Entities<T> {
      */
     private String etagOf(String key, byte[] written) {
         try {
-            StateEntry<byte[]> entry = store.get(key, byte[].class);
-            byte[] stored = entry == null ? null : entry.value();
+            StateEntry<T> entry = store.get(key, type.javaType());
+            T stored = entry == null ? null : entry.value();
             String etag = entry == null ? null : entry.etag();
-            return stored != null && etag != null && isSameJson(stored, written) ? etag : STALE;
+            return stored != null && etag != null && isSameJson(codec.encode(stored), written) ? etag : STALE;
         } catch (InlayException e) {
             LOG.debug("{} is saved, but its new ETag could not be read", key, e);
             return STALE;

@@ -1,6 +1,8 @@
 package dev.inlay.spring.data;
 
 import dev.inlay.codec.JsonCodec;
+import dev.inlay.internal.contract.Declaration;
+import dev.inlay.internal.contract.WorkKind;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import org.springframework.data.keyvalue.core.mapping.context.KeyValueMappingContext;
@@ -53,6 +55,14 @@ final class StateRepositoryFactory extends RepositoryFactorySupport {
             QueryLookupStrategy.@Nullable Key key, ValueExpressionDelegate expressions) {
         return Optional.of((method, repository, projections, named) ->
                 new DerivedQuery<>(method, repository, projections, mapping, entities(repository.getDomainType())));
+    }
+
+    Declaration declaration(Class<?> entity) {
+        return Declaration.of(
+                        WorkKind.ENTITY,
+                        String.valueOf(
+                                mapping.getRequiredPersistentEntity(entity).getKeySpace()))
+                .withValue(entity);
     }
 
     private <T> Entities<T> entities(Class<T> type) {

@@ -2,12 +2,14 @@ package dev.inlay.spring.data;
 
 import dev.inlay.InlayRuntime;
 import dev.inlay.codec.JsonCodec;
+import dev.inlay.internal.contract.Contracts;
 import dev.inlay.state.internal.TransactionalClients;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 import org.springframework.beans.factory.BeanFactory;
 import org.springframework.core.env.Environment;
 import org.springframework.data.repository.Repository;
+import org.springframework.data.repository.core.support.AbstractRepositoryMetadata;
 import org.springframework.data.repository.core.support.RepositoryFactoryBeanSupport;
 import org.springframework.data.repository.core.support.RepositoryFactorySupport;
 
@@ -42,6 +44,10 @@ final class StateRepositoryFactoryBean<R extends Repository<T, I>, T, I> extends
         BlockingStore calls = joining == null
                 ? new BlockingStore(runtime, name)
                 : new BlockingStore(joining.typed(), joining.raw(), name);
-        return new StateRepositoryFactory(calls, factory.getBean(JsonCodec.class));
+        StateRepositoryFactory repositories = new StateRepositoryFactory(calls, factory.getBean(JsonCodec.class));
+        runtime.client(Contracts.class)
+                .describe(repositories.declaration(
+                        AbstractRepositoryMetadata.getMetadata(getObjectType()).getDomainType()));
+        return repositories;
     }
 }

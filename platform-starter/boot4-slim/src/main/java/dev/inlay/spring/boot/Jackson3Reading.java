@@ -51,14 +51,11 @@ final class Jackson3Reading extends SimpleModule {
     private final SerializationConfig writing;
     private final DeserializationConfig reading;
 
-    /** @param readsAdditions those of {@link Jackson3Additions} */
-    Jackson3Reading(JsonMapper mapper, boolean readsAdditions) {
+    Jackson3Reading(JsonMapper mapper) {
         super("inlay-reading");
         this.writing = mapper.serializationConfig();
         this.reading = mapper.deserializationConfig();
-        if (readsAdditions) {
-            setDeserializerModifier(new Additions());
-        }
+        setDeserializerModifier(new Additions());
     }
 
     @Override

@@ -4,6 +4,7 @@ import dev.inlay.codec.internal.CodecVariants;
 import dev.inlay.codec.internal.CodecVariants.Variant;
 import dev.inlay.codec.internal.Supertypes;
 import tools.jackson.databind.DatabindException;
+import tools.jackson.databind.MapperFeature;
 import tools.jackson.databind.cfg.DateTimeFeature;
 import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.ser.bean.BeanSerializerBase;
@@ -26,11 +27,13 @@ final class Jackson3Variants {
                     .disable(DateTimeFeature.WRITE_DATES_AS_TIMESTAMPS);
         }
         if (variant != Variant.EXTENDED) {
-            boolean isExact = variant != Variant.FAITHFUL;
-            if (isExact || !mapper.deserializationConfig().hasExplicitTimeZone()) {
+            if (variant != Variant.FAITHFUL || !mapper.deserializationConfig().hasExplicitTimeZone()) {
                 copy.disable(DateTimeFeature.ADJUST_DATES_TO_CONTEXT_TIME_ZONE);
             }
-            copy.addModule(new Jackson3Reading(mapper, isExact));
+            copy.addModule(new Jackson3Reading(mapper));
+        }
+        if (variant == Variant.COMPLETE || variant == Variant.FAITHFUL) {
+            copy.enable(MapperFeature.ALLOW_FINAL_FIELDS_AS_MUTATORS);
         }
         if (variant == Variant.NEUTRAL) {
             Jackson3Neutral.apply(copy, mapper);

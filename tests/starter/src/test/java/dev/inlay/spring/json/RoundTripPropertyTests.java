@@ -230,9 +230,9 @@ class RoundTripPropertyTests {
         Line<Payment> line = new Discount<>(new Card(1), 5);
         String json = "{\"reason\":{\"@type\":\"card\",\"cents\":1},\"cents\":5}";
 
-        assertThat(stored(new TypedValue<>(line, new TypeRef<Line<Payment>>() {})))
+        assertThat(written(new TypedValue<>(line, new TypeRef<Line<Payment>>() {})))
                 .isEqualTo(json);
-        assertThat(stored(new TypedValue<>(List.of(line), new TypeRef<List<Line<Payment>>>() {})))
+        assertThat(written(new TypedValue<>(List.of(line), new TypeRef<List<Line<Payment>>>() {})))
                 .isEqualTo("[" + json + "]");
     }
 
@@ -247,8 +247,7 @@ class RoundTripPropertyTests {
                 .withMessageContaining("contains itself");
     }
 
-    private String stored(Object value) {
-        state.save("value", value);
-        return new String(state.get("value", byte[].class).orElseThrow(), UTF_8);
+    private static String written(Object value) {
+        return new String(TypedValue.encode(value, context.getBean(JsonCodec.class)), UTF_8);
     }
 }

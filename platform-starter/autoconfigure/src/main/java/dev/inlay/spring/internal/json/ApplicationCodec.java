@@ -2,15 +2,20 @@ package dev.inlay.spring.internal.json;
 
 import dev.inlay.codec.JsonCodec;
 import dev.inlay.codec.internal.CodecVariants;
+import dev.inlay.codec.internal.CodecVariants.Variant;
 import dev.inlay.codec.internal.TypeOutline;
 import java.lang.reflect.Type;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
 import org.jspecify.annotations.Nullable;
 
 /** Reads values with the offsets of their times, the order of their sets and all their flags. It writes what the given codec writes. */
 public final class ApplicationCodec implements JsonCodec, CodecVariants {
 
     private final JsonCodec plain;
-    private volatile @Nullable JsonCodec faithful;
+
+    /** Each is created on first use, to keep its classes out of the start. */
+    private final Map<Variant, JsonCodec> variants = new ConcurrentHashMap<>();
 
     public ApplicationCodec(JsonCodec plain) {
         this.plain = plain;
@@ -28,22 +33,12 @@ public final class ApplicationCodec implements JsonCodec, CodecVariants {
 
     @Override
     public <T> @Nullable T decode(byte[] json, Type type) {
-        return faithful().decode(json, type);
-    }
-
-    /** Created on first use, to keep its classes out of the start. Two threads may each create one. */
-    private JsonCodec faithful() {
-        JsonCodec codec = faithful;
-        if (codec == null) {
-            codec = variant(Variant.FAITHFUL);
-            faithful = codec;
-        }
-        return codec;
+        return variant(Variant.FAITHFUL).decode(json, type);
     }
 
     @Override
     public JsonCodec variant(Variant variant) {
-        return CodecVariants.of(plain, variant);
+        return variants.computeIfAbsent(variant, absent -> CodecVariants.of(plain, absent));
     }
 
     @Override
@@ -53,6 +48,6 @@ public final class ApplicationCodec implements JsonCodec, CodecVariants {
 
     @Override
     public TypeOutline outline(Type type) {
-        return CodecVariants.outline(plain, type);
+        return CodecVariants.outline(variant(Variant.FAITHFUL), type);
     }
 }

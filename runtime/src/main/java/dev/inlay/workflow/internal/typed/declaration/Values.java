@@ -2,10 +2,10 @@ package dev.inlay.workflow.internal.typed.declaration;
 
 import dev.inlay.codec.CodecException;
 import dev.inlay.codec.JsonCodec;
-import dev.inlay.codec.internal.CodecVariants;
 import dev.inlay.codec.internal.CodecVariants.Variant;
 import dev.inlay.codec.internal.NeutralJson;
-import dev.inlay.codec.internal.ValueComparison;
+import dev.inlay.codec.internal.RoundTrips;
+import dev.inlay.codec.internal.RoundTrips.Draft;
 import dev.inlay.workflow.internal.core.AppIds;
 import java.lang.invoke.MethodType;
 import java.lang.reflect.Type;
@@ -26,8 +26,6 @@ public final class Values implements JsonCodec {
 
     private static final Set<Type> SCALARS =
             Set.of(String.class, int.class, Integer.class, long.class, Long.class, boolean.class, Boolean.class);
-    private static final String UNREADABLE = " cannot be read from its JSON";
-
     /** Settings that trim or escape texts, round numbers or wrap the root change one of these. */
     private static final Map<Type, Object> SAMPLES =
             Map.of(String.class, " <a> ", long.class, Long.MAX_VALUE, double.class, Math.PI, boolean.class, true);
@@ -42,36 +40,28 @@ public final class Values implements JsonCodec {
         OUTPUT
     }
 
-    /** @param loss null if the value arrives as it was sent */
-    @SuppressWarnings("ArrayRecordComponent") // It is never compared.
-    private record Draft(byte[] json, @Nullable String loss) {
-
-        boolean isReadable() {
-            return !UNREADABLE.equals(loss);
-        }
-    }
-
+    private final RoundTrips trips;
     private final JsonCodec plain;
-    private final JsonCodec exact;
-    private final JsonCodec extended;
     private final JsonCodec ofFacts = new OfFacts();
     private final String appId;
     private final Set<Type> reported = ConcurrentHashMap.newKeySet();
 
-    // Both are found on first use, to keep them out of the start. Two threads may each do that.
-    private volatile @Nullable JsonCodec neutral;
+    /** Found on first use, to keep it out of the start. Two threads may each do that. */
     private volatile @Nullable Boolean keepsScalars;
 
     public Values(JsonCodec application, String appId) {
-        this.plain = CodecVariants.of(application, Variant.PLAIN);
-        this.exact = CodecVariants.of(application, Variant.EXACT);
-        this.extended = CodecVariants.of(application, Variant.EXTENDED);
+        this(new RoundTrips(application, Variant.EXACT), appId);
+    }
+
+    private Values(RoundTrips trips, String appId) {
+        this.trips = trips;
+        this.plain = trips.codec(Variant.PLAIN);
         this.appId = appId;
     }
 
     /** For the arguments of tasks, which go to no other application. */
     public static JsonCodec ofTasks(JsonCodec application) {
-        return new Values(application, "");
+        return new Values(new RoundTrips(application, Variant.COMPLETE), "");
     }
 
     /** Whether all variants read the type alike. */
@@ -96,7 +86,7 @@ public final class Values implements JsonCodec {
     /** Nothing can be checked without the type that the value will be read as. */
     @Override
     public byte[] encode(@Nullable Object value) {
-        return extended.encode(value);
+        return trips.codec(Variant.EXTENDED).encode(value);
     }
 
     @Override
@@ -129,19 +119,15 @@ public final class Values implements JsonCodec {
 
     /** Earlier releases cannot read the neutral form, so only a value gets it that they would have refused, or failed to convert. */
     private Draft best(Object value, Type type, Use use, boolean mustArrive) {
-        byte[] json;
+        Draft draft;
         try {
-            json = plain.encode(value, type);
+            draft = trips.inFormatOfMapper(value, type);
         } catch (CodecException unwritable) {
             Draft marked = neutralForm(value, type);
             if (marked == null) {
                 throw unwritable;
             }
             return marked;
-        }
-        Draft draft = new Draft(json, loss(value, json, type, exact));
-        if (draft.loss() != null) {
-            draft = withAdditions(value, type, draft);
         }
         if (draft.loss() == null || use == Use.OUTPUT || (draft.isReadable() && !mustArrive)) {
             return draft;
@@ -150,40 +136,20 @@ public final class Values implements JsonCodec {
         return marked != null && (marked.loss() == null || !draft.isReadable()) ? marked : draft;
     }
 
-    private Draft withAdditions(Object value, Type type, Draft without) {
-        byte[] json;
-        try {
-            json = extended.encode(value, type);
-        } catch (CodecException writableOnlyOnce) {
-            return without;
-        }
-        Draft with = new Draft(json, loss(value, json, type, exact));
-        // An iterator is empty when it is written again.
-        boolean isBetter = with.isReadable()
-                && !Objects.equals(with.loss(), without.loss())
-                && json.length > without.json().length;
-        return with.loss() == null || isBetter ? with : without;
-    }
-
     /** Null if it cannot be written or read, or if the mapper would take the mark for a value, as it does for {@code Object}. */
     private @Nullable Draft neutralForm(Object value, Type type) {
-        byte[] json;
-        try {
-            json = neutral().encode(value, type);
-        } catch (CodecException unwritable) {
+        Draft draft = trips.inNeutralFormat(value, type);
+        if (draft == null || !draft.isReadable()) {
             return null;
         }
-        Draft marked = new Draft(NeutralJson.mark(json), loss(value, json, type, neutral()));
-        return marked.isReadable() && UNREADABLE.equals(loss(value, marked.json(), type, exact)) ? marked : null;
+        byte[] marked = NeutralJson.mark(draft.json());
+        return RoundTrips.UNREADABLE.equals(trips.loss(value, marked, type))
+                ? new Draft(marked, draft.writer(), draft.loss())
+                : null;
     }
 
     private JsonCodec neutral() {
-        JsonCodec codec = neutral;
-        if (codec == null) {
-            codec = CodecVariants.of(plain, Variant.NEUTRAL);
-            neutral = codec;
-        }
-        return codec;
+        return trips.codec(Variant.NEUTRAL);
     }
 
     /** Whether scalars and null need no check, as with nearly every mapper. */
@@ -205,24 +171,14 @@ public final class Values implements JsonCodec {
         }
     }
 
-    private @Nullable String loss(Object value, byte[] json, Type type, JsonCodec reader) {
-        try {
-            return ValueComparison.loss(value, reader.decode(json, type), plain);
-        } catch (RuntimeException e) {
-            // Its message may quote the value.
-            return UNREADABLE;
-        }
-    }
-
     private void report(Type type, String loss, boolean refuses) {
-        String problem = type.getTypeName() + loss
-                + " (cure: use records and java.time, and declare the exact types instead of Object or a superclass; mark a field that need not arrive with @JsonIgnore)";
         if (refuses) {
-            throw new CodecException(
-                    problem, new IllegalArgumentException("the value would not arrive as it was sent"));
+            throw RoundTrips.refusal(type, loss);
         } else if (reported.add(type)) {
             LoggerFactory.getLogger("dapr.runtime.wfengine")
-                    .warn("A value of a workflow or task is stored, but does not arrive as it was sent: {}", problem);
+                    .warn(
+                            "A value of a workflow or task is stored, but does not arrive as it was sent: {}",
+                            RoundTrips.problem(type, loss));
         }
     }
 
@@ -236,7 +192,7 @@ public final class Values implements JsonCodec {
     @Override
     public <T> @Nullable T decode(byte[] json, Type type) {
         try {
-            return (isScalar(type) ? plain : exact).decode(json, type);
+            return (isScalar(type) ? plain : trips.reader()).decode(json, type);
         } catch (RuntimeException e) {
             byte[] value = NeutralJson.valueOf(json);
             if (value == null) {

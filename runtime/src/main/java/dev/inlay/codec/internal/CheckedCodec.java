@@ -1,0 +1,184 @@
+package dev.inlay.codec.internal;
+
+import dev.inlay.codec.JsonCodec;
+import dev.inlay.codec.internal.CodecVariants.Variant;
+import dev.inlay.codec.internal.RoundTrips.Draft;
+import java.lang.reflect.Type;
+import java.math.BigDecimal;
+import java.util.Arrays;
+import java.util.Collection;
+import java.util.IdentityHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The codec for the application's values in state, actors, events and jobs. It refuses a value that would not be read as it was written. Programs in
+ * any language read this JSON, and queries search it, so the formats that the application has chosen for times and numbers stay. Thread-safe.
+ */
+public final class CheckedCodec implements JsonCodec, CodecVariants {
+
+    /** Of containers without a declared type. */
+    private static final int MAX_DEPTH = 200;
+
+    private final JsonCodec application;
+    private final boolean isMessage;
+    private final RoundTrips trips;
+    private final LosslessTypes lossless;
+
+    /** The lossless types of which one value has arrived. That finds a constructor or a setter that does not keep its argument. */
+    private final Set<Type> trusted = ConcurrentHashMap.newKeySet();
+
+    private CheckedCodec(JsonCodec application, boolean isMessage) {
+        this.application = application;
+        this.isMessage = isMessage;
+        this.trips = new RoundTrips(application, Variant.FAITHFUL);
+        this.lossless = new LosslessTypes(trips);
+    }
+
+    /** For values that this application reads again. A codec that the application has written decides by itself what it refuses. */
+    public static JsonCodec ofStored(JsonCodec application) {
+        return CodecVariants.exist(application) ? new CheckedCodec(application, false) : application;
+    }
+
+    /** For events and calls. Their receiver may have classes of its own, so it is no fault that the sender's class can only be written. */
+    public static JsonCodec ofMessages(JsonCodec application) {
+        return CodecVariants.exist(application) ? new CheckedCodec(application, true) : application;
+    }
+
+    @Override
+    public byte[] encode(@Nullable Object value) {
+        return encode(value, Object.class);
+    }
+
+    @Override
+    public byte[] encode(@Nullable Object value, Type type) {
+        if (value == null || value instanceof String) {
+            return application.encode(value, type);
+        }
+        Type readAs = typeOfReader(value, type);
+        if (readAs == null) {
+            return trips.codec(writerOfParts(value, new IdentityHashMap<>(4), 0))
+                    .encode(value, type);
+        }
+        return isTrusted(value, readAs)
+                ? application.encode(value, type)
+                : checked(value, readAs).json();
+    }
+
+    /** Null if only the reader knows the types of the value's parts. */
+    private @Nullable Type typeOfReader(Object value, Type declared) {
+        if (declared instanceof Class<?> plain) {
+            // The compiler has not checked the data of a job: a map can stand for a record.
+            boolean says = plain != Object.class && plain.isInstance(value) && plain.getTypeParameters().length == 0;
+            return says ? plain : ownType(value);
+        }
+        return isMessage && !JsonWriter.isComplete(declared) ? ownType(value) : declared;
+    }
+
+    private static @Nullable Type ownType(Object value) {
+        Class<?> type = value instanceof Enum<?> constant ? constant.getDeclaringClass() : value.getClass();
+        boolean isErased = value instanceof Iterable
+                || value instanceof Map
+                || value instanceof Object[]
+                || type.getTypeParameters().length > 0;
+        return isErased ? null : type;
+    }
+
+    private boolean isTrusted(Object value, Type type) {
+        return trusted.contains(type) && (!(type instanceof Class<?>) || type == value.getClass());
+    }
+
+    private Draft checked(Object value, Type type) {
+        // The reader may ask for the sealed type.
+        if (type instanceof Class<?> own && SealedTypes.needsName(own)) {
+            Draft named = trips.draft(value, type, Variant.EXTENDED, Variant.FAITHFUL);
+            if (named.loss() == null) {
+                return named;
+            }
+        }
+        Draft draft = trips.inFormatOfMapper(value, type);
+        String loss = draft.loss();
+        if (loss == null) {
+            if (draft.writer() == Variant.PLAIN && lossless.contains(type)) {
+                trusted.add(type);
+            }
+            return draft;
+        } else if (!draft.isReadable()) {
+            return orRefused(draft, type, isMessage);
+        }
+        Draft neutral = trips.inNeutralFormat(value, type);
+        if (neutral == null || neutral.loss() != null) {
+            return orRefused(draft, type, false);
+        }
+        // Only the application's own settings change the value. An empty property that they leave out fits any reader.
+        return !isMessage && trips.loss(value, neutral.json(), type) == null ? neutral : draft;
+    }
+
+    private static Draft orRefused(Draft draft, Type type, boolean isAccepted) {
+        if (!isAccepted) {
+            throw RoundTrips.refusal(type, Objects.requireNonNull(draft.loss()));
+        }
+        return draft;
+    }
+
+    /** Checks each part as an object of its own class, and returns the variant that all parts need. The mapper reports a cycle. */
+    private Variant writerOfParts(Object container, IdentityHashMap<Object, Object> visited, int depth) {
+        Variant needed = Variant.PLAIN;
+        for (Object part :
+                depth == MAX_DEPTH || visited.put(container, container) != null ? List.of() : partsOf(container)) {
+            if (part != null && !(part instanceof String) && !ValueComparison.isLazy(part)) {
+                Variant ofPart = writerOf(part, visited, depth);
+                needed = ofPart.compareTo(needed) > 0 ? ofPart : needed;
+            }
+        }
+        return needed;
+    }
+
+    private Variant writerOf(Object part, IdentityHashMap<Object, Object> visited, int depth) {
+        Type type = ownType(part);
+        if (type == null) {
+            return writerOfParts(part, visited, depth + 1);
+        } else if (part instanceof BigDecimal number && !MarkedDecimals.fitsDouble(number)) {
+            return Variant.EXTENDED;
+        }
+        return isTrusted(part, type) ? Variant.PLAIN : checked(part, type).writer();
+    }
+
+    private Collection<? extends @Nullable Object> partsOf(Object container) {
+        return switch (container) {
+            case Collection<?> elements -> elements;
+            case Map<?, ?> map -> map.values();
+            case Object[] array -> Arrays.asList(array);
+            case Optional<?> optional -> optional.stream().toList();
+            default ->
+                CodecVariants.customizes(application, container.getClass())
+                        ? List.of()
+                        : ValueField.valuesOf(container);
+        };
+    }
+
+    @Override
+    public <T> @Nullable T decode(byte[] json, Type type) {
+        return trips.reader().decode(json, type);
+    }
+
+    @Override
+    public JsonCodec variant(Variant variant) {
+        return trips.codec(variant);
+    }
+
+    @Override
+    public boolean isCustomized(Class<?> type) {
+        return CodecVariants.customizes(application, type);
+    }
+
+    @Override
+    public TypeOutline outline(Type type) {
+        return CodecVariants.outline(trips.reader(), type);
+    }
+}

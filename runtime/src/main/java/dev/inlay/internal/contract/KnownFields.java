@@ -1,0 +1,170 @@
+package dev.inlay.internal.contract;
+
+import com.fasterxml.jackson.core.JsonParser;
+import com.fasterxml.jackson.core.JsonToken;
+import dev.inlay.codec.internal.SealedTypes;
+import java.io.IOException;
+import java.math.BigDecimal;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.concurrent.ConcurrentHashMap;
+import org.jspecify.annotations.Nullable;
+
+/** A reader's {@link Shape}, prepared to find the names in a stored value that the reader skips. Thread-safe. */
+final class KnownFields {
+
+    private static final Set<String> WHOLE_NUMBERS =
+            Set.of("byte", "short", "int", "long", "Byte", "Short", "Integer", "Long", "BigInteger");
+
+    /** A class with {@code @JsonAnySetter} writes any name. */
+    private static final int MAX_HARMLESS = 200;
+
+    private final Shape shape;
+    private final boolean isWholeNumber;
+
+    /** By the names and aliases of fields, or by the names of subtypes. */
+    private final Map<String, KnownFields> parts = new HashMap<>();
+
+    /** Of a list or a map. */
+    private final @Nullable KnownFields element;
+
+    /** The names that are ignored on purpose, and those that the reader has been seen to write, as that of a computed property. */
+    private final Set<String> harmless = ConcurrentHashMap.newKeySet();
+
+    KnownFields(Shape shape) {
+        this.shape = shape;
+        this.isWholeNumber = shape instanceof Shape.Scalar scalar && WHOLE_NUMBERS.contains(scalar.type());
+        this.element = switch (shape) {
+            case Shape.ListOf list -> new KnownFields(list.element());
+            case Shape.MapOf map -> new KnownFields(map.value());
+            default -> null;
+        };
+        if (shape instanceof Shape.Fields fields) {
+            harmless.addAll(fields.ignored());
+            harmless.add(SealedTypes.PROPERTY);
+            for (Shape.Field field : fields.fields()) {
+                KnownFields part = new KnownFields(field.shape());
+                field.aliases().forEach(alias -> parts.putIfAbsent(alias, part));
+                parts.put(field.name(), part);
+            }
+        } else if (shape instanceof Shape.Choice choice) {
+            choice.subtypes().forEach((name, subtype) -> {
+                KnownFields part = new KnownFields(subtype);
+                part.harmless.add(choice.property());
+                parts.put(name, part);
+            });
+        }
+    }
+
+    /** Whether a reader can skip or round anything. */
+    boolean canLose() {
+        return isWholeNumber
+                || shape instanceof Shape.Fields
+                || shape instanceof Shape.Choice
+                || (element != null && element.canLose());
+    }
+
+    /** Whether the value at the parser's token certainly has nothing that the reader skips or rounds. Builds no tree. */
+    boolean covers(JsonParser json) throws IOException {
+        JsonToken token = json.currentToken();
+        if (token == JsonToken.START_ARRAY && element != null) {
+            while (json.nextToken() != JsonToken.END_ARRAY) {
+                if (!element.covers(json)) {
+                    return false;
+                }
+            }
+        } else if (token == JsonToken.START_OBJECT && (element != null || shape instanceof Shape.Fields)) {
+            for (String name = json.nextFieldName(); name != null; name = json.nextFieldName()) {
+                KnownFields part = element == null ? parts.get(name) : element;
+                boolean isNull = json.nextToken() == JsonToken.VALUE_NULL;
+                if (part == null ? !isNull && !harmless.contains(name) : !part.covers(json)) {
+                    return false;
+                }
+                json.skipChildren();
+            }
+        } else if (token == JsonToken.START_OBJECT && shape instanceof Shape.Choice) {
+            // The name of the subtype may follow its fields.
+            return false;
+        } else {
+            json.skipChildren();
+        }
+        return !isWholeNumber || token != JsonToken.VALUE_NUMBER_FLOAT;
+    }
+
+    /**
+     * The shape of whoever has written these values, as far as they show it.
+     *
+     * @param again the same values as the reader writes them
+     */
+    Shape ofWriter(List<@Nullable Object> stored, List<@Nullable Object> again) {
+        return switch (shape) {
+            case Shape.ListOf _ ->
+                new Shape.ListOf(Objects.requireNonNull(element).below(ValuePath.Each.ELEMENT, stored, again));
+            case Shape.MapOf _ ->
+                new Shape.MapOf(Shape.ANY, Objects.requireNonNull(element).below(ValuePath.Each.VALUE, stored, again));
+            case Shape.Fields fields -> fieldsOfWriter(fields, stored, again);
+            case Shape.Choice choice -> {
+                Map<String, Shape> subtypes = new TreeMap<>();
+                parts.forEach((name, part) ->
+                        subtypes.put(name, part.below(new ValuePath.Subtype(choice.property(), name), stored, again)));
+                yield new Shape.Choice(choice.property(), subtypes);
+            }
+            default ->
+                isWholeNumber && stored.stream().anyMatch(KnownFields::hasFraction)
+                        ? new Shape.Scalar("double")
+                        : Shape.ANY;
+        };
+    }
+
+    private static boolean hasFraction(@Nullable Object value) {
+        return value instanceof BigDecimal number && number.stripTrailingZeros().scale() > 0;
+    }
+
+    private Shape below(ValuePath.Step step, List<@Nullable Object> stored, List<@Nullable Object> again) {
+        ValuePath path = ValuePath.ROOT.then(step);
+        return ofWriter(select(path, stored), select(path.ofReader(), again));
+    }
+
+    private static List<@Nullable Object> select(ValuePath path, List<@Nullable Object> values) {
+        List<@Nullable Object> found = new ArrayList<>();
+        values.forEach(value -> found.addAll(path.select(value)));
+        return found;
+    }
+
+    private Shape fieldsOfWriter(Shape.Fields reader, List<@Nullable Object> stored, List<@Nullable Object> again) {
+        Set<String> names = namesIn(stored);
+        Set<String> written = namesIn(again);
+        List<Shape.Field> fields = new ArrayList<>();
+        for (String name : names) {
+            Shape.Field target = reader.readerOf(name);
+            if (target != null) {
+                ValuePath.Into into = new ValuePath.Into(name, target.name());
+                fields.add(Shape.Field.of(
+                        name, Objects.requireNonNull(parts.get(name)).below(into, stored, again)));
+            } else if (written.contains(name)) {
+                if (harmless.size() < MAX_HARMLESS) {
+                    harmless.add(name);
+                }
+            } else if (!harmless.contains(name)) {
+                fields.add(Shape.Field.of(name, Shape.ANY));
+            }
+        }
+        return names.isEmpty() ? Shape.ANY : Shape.Fields.of(fields);
+    }
+
+    private static Set<String> namesIn(List<@Nullable Object> values) {
+        Set<String> names = new TreeSet<>();
+        for (Object value : values) {
+            if (value instanceof Map<?, ?> object) {
+                object.keySet().forEach(name -> names.add(String.valueOf(name)));
+            }
+        }
+        return names;
+    }
+}

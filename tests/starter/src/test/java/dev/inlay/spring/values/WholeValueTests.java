@@ -1,0 +1,343 @@
+package dev.inlay.spring.values;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.awaitility.Awaitility.await;
+
+import dev.inlay.actor.Actor;
+import dev.inlay.actor.ActorKey;
+import dev.inlay.actor.ActorState;
+import dev.inlay.actor.BlockingActorClient;
+import dev.inlay.actor.OnActivate;
+import dev.inlay.codec.TypeRef;
+import dev.inlay.job.BlockingJobClient;
+import dev.inlay.job.Durable;
+import dev.inlay.job.JobOptions;
+import dev.inlay.pubsub.BlockingPublishClient;
+import dev.inlay.pubsub.Topic;
+import dev.inlay.spring.data.EnableStateRepositories;
+import dev.inlay.spring.data.StateRepository;
+import dev.inlay.state.BlockingStateClient;
+import dev.inlay.state.StateOperation;
+import dev.inlay.test.TestContract;
+import java.io.IOException;
+import java.math.BigDecimal;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Random;
+import java.util.concurrent.BlockingQueue;
+import java.util.concurrent.LinkedBlockingQueue;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.ValueSource;
+import org.springframework.beans.factory.annotation.Autowired;
+import org.springframework.boot.SpringBootConfiguration;
+import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
+import org.springframework.boot.test.context.SpringBootTest;
+import org.springframework.context.ConfigurableApplicationContext;
+import org.springframework.context.annotation.Import;
+import org.springframework.core.env.MapPropertySource;
+import org.springframework.data.annotation.Id;
+import org.springframework.data.keyvalue.annotation.KeySpace;
+import org.springframework.test.annotation.DirtiesContext;
+
+/** A value comes back from each block as it was, or is refused. With the mapper of Spring Boot, so that the profile boot3 tests Jackson 2. */
+@SpringBootTest(
+        classes = WholeValueTests.Application.class,
+        webEnvironment = SpringBootTest.WebEnvironment.NONE,
+        properties = {"inlay.isolated=true", "spring.application.name=values"})
+@DirtiesContext
+class WholeValueTests {
+
+    private static final ActorKey SHELF = new ActorKey("Shelf", "1");
+
+    @Autowired
+    BlockingStateClient state;
+
+    @Autowired
+    BlockingActorClient actors;
+
+    @Autowired
+    BlockingPublishClient events;
+
+    @Autowired
+    BlockingJobClient jobs;
+
+    @Autowired
+    Receiver receiver;
+
+    @SpringBootConfiguration
+    @EnableAutoConfiguration
+    @EnableStateRepositories(considerNestedRepositories = true)
+    @Import({Receiver.class, Orders.class})
+    static class Application {}
+
+    static class Receiver {
+
+        private final BlockingQueue<GeneratedValue> received = new LinkedBlockingQueue<>();
+
+        @Topic(name = "values")
+        public void event(GeneratedValue value) {
+            received.add(value);
+        }
+
+        @Durable
+        public void task(GeneratedValue value) {
+            received.add(value);
+        }
+
+        GeneratedValue next() {
+            await().pollInterval(Duration.ofMillis(1))
+                    .atMost(Duration.ofMinutes(1))
+                    .until(() -> !received.isEmpty());
+            return received.remove();
+        }
+    }
+
+    record Recipe(long seed, String lossy) {
+
+        GeneratedValue value() {
+            return GeneratedValue.of(new Random(seed), lossy);
+        }
+    }
+
+    @Actor("Shelf")
+    static class Shelf {
+
+        private final ActorState<GeneratedValue> value;
+
+        Shelf(ActorState<GeneratedValue> value) {
+            this.value = value;
+        }
+
+        public void fill(Recipe recipe) {
+            value.set(recipe.value());
+        }
+
+        /** The actor then reads its value from the stored JSON. */
+        public void fail() {
+            value.delete();
+            throw new IllegalStateException("on purpose");
+        }
+
+        public GeneratedValue show() {
+            return value.get().orElseThrow();
+        }
+
+        public GeneratedValue echo(GeneratedValue argument) {
+            return argument;
+        }
+    }
+
+    enum Block {
+        STATE,
+        ACTOR_STATE,
+        ACTOR_CALL,
+        EVENT,
+        JOB,
+        TASK
+    }
+
+    private GeneratedValue through(Block block, Recipe recipe) {
+        GeneratedValue value = recipe.value();
+        return switch (block) {
+            case STATE -> {
+                state.save("value", value);
+                yield state.get("value", GeneratedValue.class).orElseThrow();
+            }
+            case ACTOR_STATE -> {
+                actors.invoke(SHELF, "fill", recipe, Void.class);
+                assertThatThrownBy(() -> actors.invoke(SHELF, "fail", null, Void.class))
+                        .hasMessageContaining("on purpose");
+                yield actors.invoke(SHELF, "show", null, GeneratedValue.class);
+            }
+            case ACTOR_CALL -> actors.invoke(SHELF, "echo", value, GeneratedValue.class);
+            case EVENT -> {
+                events.publish("pubsub", "values", value);
+                yield receiver.next();
+            }
+            case JOB -> {
+                String name = "job-" + recipe.seed();
+                jobs.schedule(name, JobOptions.after(Duration.ofDays(1)), value);
+                yield jobs.get(name).data(GeneratedValue.class);
+            }
+            case TASK -> {
+                jobs.enqueue(Receiver.class, bean -> bean.task(value));
+                yield receiver.next();
+            }
+        };
+    }
+
+    @ParameterizedTest
+    @EnumSource
+    void anOrdinaryValueComesBackWhole(Block block) {
+        for (int seed = 0; seed < 25; seed++) {
+            Recipe recipe = new Recipe(seed * 7919L, "");
+            assertThat(through(block, recipe))
+                    .as("%s", recipe)
+                    .usingRecursiveComparison()
+                    .isEqualTo(recipe.value());
+        }
+    }
+
+    @ParameterizedTest
+    @EnumSource
+    void anyOtherIsRefusedWithItsFieldAndTheCure(Block block) {
+        for (String field : List.of("payment", "counter", "more")) {
+            assertThatThrownBy(() -> through(block, new Recipe(1, field)))
+                    .hasMessageContainingAll("GeneratedValue." + field, "cure: ");
+        }
+    }
+
+    @Test
+    void thePartsOfAValueWithoutADeclaredTypeComeBackWhole() {
+        BigDecimal sum = new BigDecimal("1234567890.1234567891");
+        List<GeneratedValue.Figure> figures = List.of(new GeneratedValue.Circle(1));
+        state.saveAll(Map.of("sums", Map.of("sum", sum), "figures", figures, "figure", figures.getFirst()));
+
+        assertThat(state.get("sums", new TypeRef<Map<String, Object>>() {})).contains(Map.of("sum", sum));
+        assertThat(state.get("figures", new TypeRef<List<GeneratedValue.Figure>>() {}))
+                .contains(figures);
+        assertThat(state.get("figure", GeneratedValue.Figure.class)).contains(figures.getFirst());
+        assertThatThrownBy(() -> state.save("values", List.of(new Recipe(1, "payment").value())))
+                .hasMessageContaining("Refund");
+    }
+
+    record Line(String product, int count) {}
+
+    record Order(String id, long balance, List<Line> lines) {
+
+        public int getSize() {
+            return lines.size();
+        }
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', quoteCharacter = '`', textBlock = """
+            {"id":"a","cents":500,"lines":[]}                                 | @JsonAlias("cents")
+            {"id":"a","balance":1,"lines":[{"product_name":"tea","count":1}]} | lines[].product_name
+            {"id":"a","balance":19.9,"lines":[]}                              | 'balance' was stored as double
+            """)
+    void stateThatAChangedClassWouldMisreadIsRefused(String stored, String message) {
+        state.save("changed", stored.getBytes(StandardCharsets.UTF_8));
+
+        assertThatThrownBy(() -> state.get("changed", Order.class)).hasMessageContaining(message);
+    }
+
+    @Test
+    void aComputedPropertyIsNotTakenForTheFormerNameOfANewField() {
+        state.save("older", "{\"balance\":1,\"lines\":[],\"size\":0}".getBytes(StandardCharsets.UTF_8));
+
+        assertThat(state.get("older", Order.class)).contains(new Order(null, 1, List.of()));
+    }
+
+    record Orders(BlockingStateClient state) {
+
+        Object read() {
+            return List.of(state.get("order", Order.class), state.get("lines", new TypeRef<List<Line>>() {}));
+        }
+    }
+
+    @KeySpace("ticket")
+    record Ticket(@Id String id, String title) {}
+
+    interface Tickets extends StateRepository<Ticket, String> {}
+
+    @Test
+    void theContractTestNamesAChangeOfStateOrOfAnEntity(
+            @Autowired ConfigurableApplicationContext context, @TempDir Path folder) throws IOException {
+        context.getEnvironment().getPropertySources().addFirst(new MapPropertySource("build", Map.of("CI", "false")));
+        Path file = folder.resolve("contract.yaml");
+        TestContract.assertCompatible(context, file.toString());
+        Files.writeString(
+                file,
+                Files.readString(file).replace("product:", "article:").replace("entity ticket:", "entity issue:"));
+
+        assertThatThrownBy(() -> TestContract.assertCompatible(context, file.toString()))
+                .hasMessageContainingAll(
+                        "state Order",
+                        "state List<Line>",
+                        "@JsonAlias(\"article\")",
+                        "its read fails",
+                        "@KeySpace(\"issue\")");
+    }
+
+    record NewTicket(String id, String title, int priority) {}
+
+    @Test
+    void aRepositoryKeepsNewerFieldsAndRefusesARenamedOne(@Autowired Tickets tickets) {
+        state.saveAll(
+                Map.of("ticket:1", new NewTicket("1", "old", 7), "ticket:2", Map.of("id", "2", "subject", "old")));
+
+        tickets.save(new Ticket("1", tickets.findById("1").orElseThrow().title() + "er"));
+
+        assertThat(state.get("ticket:1", NewTicket.class)).contains(new NewTicket("1", "older", 7));
+        assertThatThrownBy(() -> tickets.findById("2")).hasStackTraceContaining("@JsonAlias(\"subject\")");
+    }
+
+    record NewLine(String product, int count, String colour) {}
+
+    record NewOrder(String id, long balance, List<NewLine> lines, String note) {}
+
+    @ParameterizedTest
+    @ValueSource(strings = {"save", "saveAll", "transaction"})
+    void anOldClassKeepsTheFieldsThatANewOneHasWritten(String write) {
+        List<NewLine> lines = List.of(new NewLine("tea", 1, "green"));
+        state.save(write, new NewOrder("a", 500, lines, "urgent"));
+        Order old = state.get(write, Order.class).orElseThrow();
+        Order changed = new Order(old.id(), old.balance() + 1, old.lines());
+
+        switch (write) {
+            case "save" -> state.save(write, changed);
+            case "saveAll" -> state.saveAll(Map.of(write, changed));
+            default -> state.transaction(List.of(StateOperation.upsert(write, changed)));
+        }
+
+        assertThatThrownBy(() -> state.save(write, new Order("a", 0, List.of(new Line("tea", 2)))))
+                .hasMessageContaining("lines[].colour");
+        assertThat(state.get(write, NewOrder.class)).contains(new NewOrder("a", 501, lines, "urgent"));
+    }
+
+    /** Keeps a part of its state in a field. */
+    @Actor("Basket")
+    static class Basket {
+
+        private final ActorState<GeneratedValue.Cart> cart;
+        private List<String> items;
+
+        Basket(ActorState<GeneratedValue.Cart> cart) {
+            this.cart = cart;
+        }
+
+        @OnActivate
+        void load() {
+            items = cart.update(new GeneratedValue.Cart(), stored -> stored).getItems();
+        }
+
+        public List<String> add(String item) {
+            items.add(item);
+            if (item.equals("refused")) {
+                throw new IllegalStateException("on purpose");
+            }
+            return items;
+        }
+    }
+
+    @Test
+    void theStateOfAnActorIsWhatItsLastSuccessfulCallHasLeftInAField() {
+        ActorKey basket = new ActorKey("Basket", "1");
+        actors.invoke(basket, "add", "a", Object.class);
+        actors.invoke(basket, "add", "b", Object.class);
+        assertThatThrownBy(() -> actors.invoke(basket, "add", "refused", Object.class))
+                .hasMessageContaining("on purpose");
+
+        assertThat(actors.invoke(basket, "add", "c", String[].class)).containsExactly("a", "b", "c");
+    }
+}

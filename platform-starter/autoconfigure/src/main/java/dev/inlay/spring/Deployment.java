@@ -12,6 +12,8 @@ import java.util.Objects;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.springframework.boot.cloud.CloudPlatform;
+import org.springframework.context.support.DefaultLifecycleProcessor;
+import org.springframework.core.SpringProperties;
 import org.springframework.core.env.Environment;
 import org.springframework.util.ResourceUtils;
 import org.springframework.util.StringUtils;
@@ -19,7 +21,7 @@ import org.springframework.util.StringUtils;
 /**
  * Where the application runs.
  *
- * @param isDevelopment whether a test, a build tool, an IDE or {@code inlay run} has started it
+ * @param isDevelopment whether a test, a build tool, an IDE or {@code inlay run} has started it, or it is a training run
  * @param place the container or platform whose disk the next deployment replaces, as {@code in a container}; null on an ordinary
  *     machine and in development
  */
@@ -55,10 +57,18 @@ public record Deployment(boolean isDevelopment, @Nullable String place) {
      */
     static Deployment of(Environment environment, Path root, boolean looksLikeDevelopment) {
         String platform = platform(environment);
-        if (environment.getProperty("inlay.development", Boolean.class, platform == null && looksLikeDevelopment)) {
+        if (isTrainingRun()
+                || environment.getProperty(
+                        "inlay.development", Boolean.class, platform == null && looksLikeDevelopment)) {
             return new Deployment(true, null);
         }
         return new Deployment(false, platform == null && isContainer(root) ? "in a container" : platform);
+    }
+
+    /** Whether Spring ends the JVM before any bean starts, as for the class archive in the build of an image. */
+    public static boolean isTrainingRun() {
+        return DefaultLifecycleProcessor.ON_REFRESH_VALUE.equalsIgnoreCase(
+                SpringProperties.getProperty(DefaultLifecycleProcessor.EXIT_PROPERTY_NAME));
     }
 
     /** Whether a test starts the application, unless that test says that the application is deployed. */

@@ -13,6 +13,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.springframework.boot.cloud.CloudPlatform;
+import org.springframework.context.support.DefaultLifecycleProcessor;
+import org.springframework.core.SpringProperties;
 import org.springframework.mock.env.MockEnvironment;
 
 class DeploymentTests {
@@ -80,6 +82,19 @@ class DeploymentTests {
         try (URLClassLoader loader =
                 new URLClassLoader(new URL[] {folder.toUri().toURL()}, null)) {
             assertThat(Deployment.hasClassesOfProject(loader)).isEqualTo(isProject);
+        }
+    }
+
+    @Test
+    void theTrainingRunInTheBuildOfAnImageIsNoDeployment(@TempDir Path root) throws IOException {
+        Files.createFile(root.resolve(".dockerenv"));
+        // The class reads the property once, and must not end this JVM.
+        var unused = new DefaultLifecycleProcessor();
+        SpringProperties.setProperty(DefaultLifecycleProcessor.EXIT_PROPERTY_NAME, "onRefresh");
+        try {
+            assertThat(Deployment.of(environment, root, false)).isEqualTo(new Deployment(true, null));
+        } finally {
+            SpringProperties.setProperty(DefaultLifecycleProcessor.EXIT_PROPERTY_NAME, null);
         }
     }
 }

@@ -15,6 +15,7 @@ import dev.inlay.job.JobClient;
 import dev.inlay.job.internal.JobChanges;
 import dev.inlay.pubsub.internal.TurnMessages;
 import dev.inlay.spring.AppIdentityResolver;
+import dev.inlay.spring.Deployment;
 import dev.inlay.spring.InlayProperties;
 import dev.inlay.spring.InlayRuntimeCustomizer;
 import dev.inlay.spring.internal.BlockingClients;
@@ -178,6 +179,10 @@ public class InlayAutoConfiguration {
         StoredContext stored = context.getBean(StoredContext.class);
         workflows.store(stored);
         runtime.client(EventContext.class).store(stored);
+        if (Deployment.isTrainingRun()) {
+            // It stores nothing, and its servers are out of reach.
+            return runtime;
+        }
         new MissingStoreCheck(properties, mapper, choice).run(runtime);
         String unusedState = UnusedStateCheck.warning(properties, environment, app);
         if (unusedState != null) {

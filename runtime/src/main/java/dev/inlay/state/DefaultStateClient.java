@@ -120,7 +120,7 @@ final class DefaultStateClient implements StateClient {
                                 client -> keepingSkippedFields(client, toStoreSet(key, value, options), value)
                                         .flatMap(client::set))
                         : raw.set(toStoreSet(key, value, options)))
-                .onErrorMap(error -> ofKey("save", key, error));
+                .onErrorResume(error -> Mono.error(ofKey("save", key, error)));
     }
 
     @Override

@@ -401,11 +401,12 @@ final class StoreClient implements RawStateClient {
             Mono<T> result = joined == null
                     ? ready.attempt(call.attempt())
                     : call.attempt().get();
-            return result.onErrorMap(original -> {
+            return result.onErrorResume(original -> {
                 Throwable error = call.failure().apply(original);
-                return error instanceof BulkStateException bulk
-                        ? bulkFailure(request, bulk, current.prefix())
-                        : request.failed(error);
+                return Mono.error(
+                        error instanceof BulkStateException bulk
+                                ? bulkFailure(request, bulk, current.prefix())
+                                : request.failed(error));
             });
         });
     }

@@ -387,8 +387,8 @@ final class RedisStateStore implements StateStore, IndexedStore, ScannedStore, E
         List<PlannedWrite> writes = new ArrayList<>(operations.size());
         PlannedTransaction transaction;
         try {
-            for (StoreOperation operation : operations) {
-                writes.add(plan(open, operation));
+            for (int i = 0; i < operations.size(); i++) {
+                writes.add(plan(open, operations.get(i)));
             }
             transaction = new PlannedTransaction(writes, expected);
             if (isCluster()) {

@@ -75,6 +75,22 @@ reminder Offer/offer:
 schedule Digests.send: {}
 schedule ReportJob.cleanUp: {}
 schedule report: {}
+state Cart:
+  value:
+    fields:
+      items:
+        list: String
+state Order:
+  value:
+    fields:
+      amount: int
+      product: String
+    required:
+    - amount
+state Receipt:
+  value:
+    fields:
+      number: String
 task Payouts.check:
   parameters:
     invoice: long

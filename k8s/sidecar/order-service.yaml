@@ -124,6 +124,16 @@ spec:
             secretKeyRef:
               name: redis-generated
               key: token
+        # The pods share their actors, jobs and workflows as a cluster in Redis.
+        - name: INLAY_CLUSTER_STORE
+          value: redis
+        - name: INLAY_CLUSTER_METADATA_REDISHOST
+          value: redis-master:6379
+        - name: INLAY_CLUSTER_METADATA_REDISPASSWORD
+          value: $(REDIS_PASSWORD)
+        # The sidecar has the usual port.
+        - name: INLAY_INTERNAL_GRPC_PORT
+          value: "50003"
         # On a busy node, the start takes minutes and a response seconds.
         startupProbe:
           httpGet:

@@ -63,6 +63,18 @@ spec:
         {{- end }}
         {{- if $isSidecar }}
         {{- include "order-demo.sidecarEnv" . | nindent 8 }}
+        {{- if eq .name "order-service" }}
+        # The pods share their actors, jobs and workflows as a cluster in Redis.
+        - name: INLAY_CLUSTER_STORE
+          value: redis
+        - name: INLAY_CLUSTER_METADATA_REDISHOST
+          value: {{ $values.redis.host }}
+        - name: INLAY_CLUSTER_METADATA_REDISPASSWORD
+          value: $(REDIS_PASSWORD)
+        # The sidecar has the usual port.
+        - name: INLAY_INTERNAL_GRPC_PORT
+          value: "50003"
+        {{- end }}
         {{- else }}
         # The dashboard reads the API, which listens on the loopback address, through port forwarding.
         - name: INLAY_API_ENABLED

@@ -38,7 +38,7 @@ class GettingStartedTests {
     private static final String METHODS = API + "/invoke/order-service/method";
 
     /** The application, the ingress address, health and metadata, metrics, and the internal port. */
-    private static final Set<Integer> OPEN_PORTS = Set.of(3000, 3500, 3501, 9090, 50002);
+    private static final Set<Integer> OPEN_PORTS = Set.of(3000, 3500, 3501, 9090, 50002, 50003);
 
     /** A line of /proc/net/tcp for a socket that listens. */
     private static final Pattern LISTENING = Pattern.compile("\\d+: (\\w+):(\\w{4}) \\w+:0000 0A ");
@@ -82,8 +82,9 @@ class GettingStartedTests {
     void embeddedOrdersActorsEventsAndTracesWork() {
         verifySamples("ada");
 
-        eventually().untilAsserted(() -> assertThat(dashboard.get("/actors?format=json&app=order-service&actor=ada"))
-                .contains("\"text\":\"7\""));
+        eventually()
+                .untilAsserted(() -> assertThat(dashboard.get("/actors?format=json&app=order-service&actor=ada"))
+                        .contains("\"text\":\"7\""));
     }
 
     @Test
@@ -195,8 +196,10 @@ class GettingStartedTests {
                 + " --set image.tag=missing,clientService.enabled=false");
 
         assertThat(notes).contains("ErrImageNeverPull", "images/load.sh");
-        eventually().untilAsserted(() -> assertThat(Cli.inlay("status", "-k").output())
-                .contains("ghcr.io/inlay/order-service:missing", "docker buildx bake --load", "images/load.sh"));
+        eventually()
+                .untilAsserted(() -> assertThat(Cli.inlay("status", "-k").output())
+                        .contains(
+                                "ghcr.io/inlay/order-service:missing", "docker buildx bake --load", "images/load.sh"));
     }
 
     /** Waits until the samples are ready and their previous pods are gone. */
@@ -204,8 +207,9 @@ class GettingStartedTests {
         for (String service : List.of("order-service", "client-service")) {
             run("kubectl rollout status deployment/" + service + " --timeout=4m");
         }
-        eventually().until(() -> cluster.client().pods().inNamespace(SAMPLES).list().getItems().stream()
-                .allMatch(pod -> pod.getMetadata().getDeletionTimestamp() == null));
+        eventually()
+                .until(() -> cluster.client().pods().inNamespace(SAMPLES).list().getItems().stream()
+                        .allMatch(pod -> pod.getMetadata().getDeletionTimestamp() == null));
     }
 
     private static String order(String customer, int price) {

@@ -202,6 +202,8 @@ public record InlayProperties(
      *     has another one.
      * @param types Settings by actor type. They override those of the annotation.
      * @param callTimeout Maximum time for a call, reminder or timer of an actor, unless its class or type has another one; 0 for no limit.
+     * @param removed Types of actors, and keys of their state as Cart/total, that the code has dropped on purpose. Without that, a start takes a new
+     *     type or key with the same shape for a rename, and fails.
      */
     public record Actors(
             @Nullable String placementAddress,
@@ -209,7 +211,8 @@ public record InlayProperties(
             @DefaultValue("60m") Duration idleTimeout,
             @DefaultValue("7s") Duration drainTimeout,
             @DefaultValue Map<String, ActorSettings> types,
-            @DefaultValue("30s") Duration callTimeout) {}
+            @DefaultValue("30s") Duration callTimeout,
+            @DefaultValue Set<String> removed) {}
 
     /**
      * Settings of an actor type.

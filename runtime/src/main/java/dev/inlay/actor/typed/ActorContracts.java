@@ -58,9 +58,11 @@ final class ActorContracts {
         return type + "/" + part;
     }
 
-    /** Completes when the readers know the versions that can have written what has been loaded. */
+    /** Completes when the readers know the versions that can have written what has been loaded. Fails after the rename of a type or a key. */
     Mono<Void> whenCurrent() {
-        return contracts == null ? Mono.empty() : contracts.whenCurrent(List.of());
+        return contracts == null
+                ? Mono.empty()
+                : contracts.whenCurrent(List.of()).doOnSuccess(_ -> contracts.checkNamesOfActors());
     }
 
     /** Null without a runtime. */

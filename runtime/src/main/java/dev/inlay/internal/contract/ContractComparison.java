@@ -64,7 +64,7 @@ public final class ContractComparison {
                 new Harm(
                         change,
                         "its repository no longer finds the stored entities",
-                        "if its class was renamed or moved, annotate it with @KeySpace(\"" + name + "\")",
+                        "if its key space was renamed, write the old name into @KeySpace(\"" + name + "\")",
                         true);
             case TASK -> new Harm(change, "its stored tasks wait", rename, true);
             case JOB -> new Harm(change, "its jobs wait for an hour, and then fail", rename, true);

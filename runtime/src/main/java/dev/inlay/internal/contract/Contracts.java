@@ -43,6 +43,8 @@ public final class Contracts {
     private volatile Set<String> running = Set.of();
     private volatile @Nullable Parts parts;
     private volatile boolean isPublished;
+    private volatile Set<String> removedActors = Set.of();
+    private volatile @Nullable String renamedActor;
 
     /** Created on demand, so that an application without stored work does not pay for them. */
     private record Parts(Shapes shapes, SharedHistory history, WaitReports reports) {}
@@ -66,13 +68,33 @@ public final class Contracts {
                     new Shapes(json),
                     new SharedHistory(
                             store,
-                            history -> isPublished ? history.with(entries(), running) : history,
+                            history -> isPublished ? withOwnEntries(history) : history,
                             history -> historyListener.accept(history.entries().toList()),
                             time),
                     new WaitReports(time));
             parts = current;
         }
         return current;
+    }
+
+    /** A version with a renamed actor is not stored, or its next start would take the new name for a known one. */
+    private ContractHistory withOwnEntries(ContractHistory history) {
+        List<ContractEntry> own = entries();
+        renamedActor = RenamedKeys.find(history, own, removedActors);
+        return renamedActor == null ? history.with(own, running) : history;
+    }
+
+    /** Names the types of actors, and their keys as {@code Cart/total}, whose state is not needed. Must precede the start. */
+    public void confirmRemoval(Set<String> actors) {
+        removedActors = actors;
+    }
+
+    /** @throws IllegalStateException if the history shows that the type or a key of an actor was renamed */
+    public void checkNamesOfActors() {
+        String problem = renamedActor;
+        if (problem != null) {
+            throw new IllegalStateException(problem);
+        }
     }
 
     /** Must precede the start. */

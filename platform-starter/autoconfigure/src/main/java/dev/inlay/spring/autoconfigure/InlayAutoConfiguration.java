@@ -267,8 +267,8 @@ public class InlayAutoConfiguration {
     }
 
     @Bean
-    ContractLifecycle inlayContractLifecycle(InlayRuntime runtime) {
-        return new ContractLifecycle(runtime);
+    ContractLifecycle inlayContractLifecycle(InlayRuntime runtime, InlayProperties properties) {
+        return new ContractLifecycle(runtime, properties);
     }
 
     @Bean

@@ -6,8 +6,10 @@ import java.util.UUID;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
+import org.springframework.core.annotation.AnnotatedElementUtils;
 import org.springframework.core.convert.support.DefaultConversionService;
 import org.springframework.dao.InvalidDataAccessApiUsageException;
+import org.springframework.data.keyvalue.annotation.KeySpace;
 import org.springframework.data.keyvalue.core.mapping.KeyValuePersistentEntity;
 import org.springframework.data.keyvalue.core.mapping.context.KeyValueMappingContext;
 import org.springframework.data.mapping.PersistentEntity;
@@ -49,6 +51,12 @@ final class EntityType<T> {
                     type,
                     "has a @Version of type " + versionProperty.getType().getName()
                             + " (expected: String, long or int)");
+        }
+        if (!AnnotatedElementUtils.hasAnnotation(type, KeySpace.class)) {
+            throw invalid(
+                    type,
+                    "has no key space, so its entities would be lost when the class is renamed or moved (cure: annotate it with @KeySpace; if entities are stored, with @KeySpace(\""
+                            + entity.getKeySpace() + "\"))");
         }
         String keySpace = String.valueOf(entity.getKeySpace());
         if (keySpace.contains(":") || keySpace.contains("|")) {

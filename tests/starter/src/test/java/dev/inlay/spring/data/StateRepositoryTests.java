@@ -52,6 +52,7 @@ import reactor.core.scheduler.Schedulers;
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 class StateRepositoryTests extends RepositoryRules {
 
+    @KeySpace("memo")
     record Note(@Id @Nullable UUID id, String text) {}
 
     interface Notes extends StateRepository<Note, UUID> {}
@@ -106,6 +107,11 @@ class StateRepositoryTests extends RepositoryRules {
 
     @KeySpace("a:b")
     record Nested(@Id String id) {}
+
+    record Unnamed(@Id String id) {}
+
+    @NoRepositoryBean
+    interface WithoutKeySpace extends StateRepository<Unnamed, String> {}
 
     @NoRepositoryBean
     interface WithColon extends StateRepository<Nested, String> {}
@@ -165,7 +171,7 @@ class StateRepositoryTests extends RepositoryRules {
         Note saved = notes.save(new Note(null, "first"));
         notes.save(new Note(saved.id(), "second"));
 
-        assertThat(state().store("archive").get(Note.class.getName() + ":" + saved.id(), Note.class))
+        assertThat(state().store("archive").get("memo:" + saved.id(), Note.class))
                 .contains(new Note(saved.id(), "second"));
         notes.delete(saved);
         assertThat(notes.findAll()).isEmpty();
@@ -294,6 +300,7 @@ class StateRepositoryTests extends RepositoryRules {
                 WithUnsupportedKeyword.class, "unsupported keyword",
                 WithPublisher.class, "is reactive",
                 WithoutId.class, "has no usable id",
+                WithoutKeySpace.class, "@KeySpace(\"" + Unnamed.class.getName() + "\")",
                 WithColon.class, "has the key space 'a:b'");
         BlockingStore any = new BlockingStore(application.getBean(InlayRuntime.class), "statestore");
 

@@ -54,6 +54,7 @@ class StoredEntitiesTests {
         LARGE
     }
 
+    @KeySpace("dev.inlay.spring.data.StoredEntitiesTests$Price")
     record Price(@Id Size id, int cents) {}
 
     // The applications of the other tests scan this package.

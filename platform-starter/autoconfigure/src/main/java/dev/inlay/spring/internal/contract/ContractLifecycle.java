@@ -2,6 +2,7 @@ package dev.inlay.spring.internal.contract;
 
 import dev.inlay.InlayRuntime;
 import dev.inlay.internal.contract.Contracts;
+import dev.inlay.spring.InlayProperties;
 import dev.inlay.spring.lifecycle.LifecyclePhases;
 import dev.inlay.time.TimeSource;
 import java.time.Duration;
@@ -29,8 +30,9 @@ public final class ContractLifecycle implements SmartLifecycle, ApplicationListe
     private final Sinks.Empty<Void> published = Sinks.empty();
     private volatile boolean running;
 
-    public ContractLifecycle(InlayRuntime runtime) {
+    public ContractLifecycle(InlayRuntime runtime, InlayProperties properties) {
         this.contracts = runtime.client(Contracts.class);
+        contracts.confirmRemoval(properties.actors().removed());
     }
 
     @Override
@@ -52,6 +54,7 @@ public final class ContractLifecycle implements SmartLifecycle, ApplicationListe
                     .asMono()
                     .timeout(MAX_WAIT, Mono.empty(), TimeSource.system().scheduler())
                     .block();
+            contracts.checkNamesOfActors();
         }
     }
 

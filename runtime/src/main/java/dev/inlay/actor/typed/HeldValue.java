@@ -2,6 +2,7 @@ package dev.inlay.actor.typed;
 
 import dev.inlay.actor.ActorState;
 import dev.inlay.actor.RawActorClient.StateChange;
+import dev.inlay.codec.CodecException;
 import dev.inlay.codec.JsonCodec;
 import dev.inlay.internal.contract.ContractReader;
 import dev.inlay.internal.contract.NewerFields;
@@ -70,7 +71,11 @@ final class HeldValue implements ActorState<Object> {
     /** Other writers may order the fields differently, which is no change. */
     private void normalize() {
         if (!isNormalized && stored != null && value != null) {
-            stored = type.write(value, codec);
+            try {
+                stored = type.write(value, codec);
+            } catch (CodecException refused) {
+                // An earlier release has stored it. It can still be read, and replaced.
+            }
         }
         isNormalized = true;
     }

@@ -3,6 +3,7 @@ package dev.inlay.codec.internal;
 import dev.inlay.codec.JsonCodec;
 import dev.inlay.codec.internal.CodecVariants.Variant;
 import dev.inlay.codec.internal.RoundTrips.Draft;
+import java.lang.reflect.ParameterizedType;
 import java.lang.reflect.Type;
 import java.math.BigDecimal;
 import java.util.Arrays;
@@ -14,6 +15,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -30,7 +32,7 @@ public final class CheckedCodec implements JsonCodec, CodecVariants {
     private final RoundTrips trips;
     private final LosslessTypes lossless;
 
-    /** The lossless types of which one value has arrived. That finds a constructor or a setter that does not keep its argument. */
+    /** The types whose values need no round trip. */
     private final Set<Type> trusted = ConcurrentHashMap.newKeySet();
 
     private CheckedCodec(JsonCodec application, boolean isMessage) {
@@ -90,7 +92,8 @@ public final class CheckedCodec implements JsonCodec, CodecVariants {
     }
 
     private boolean isTrusted(Object value, Type type) {
-        return trusted.contains(type) && (!(type instanceof Class<?>) || type == value.getClass());
+        return trusted.contains(type)
+                && (!(type instanceof Class<?> declared) || declared == value.getClass() || declared.isPrimitive());
     }
 
     private Draft checked(Object value, Type type) {
@@ -104,19 +107,29 @@ public final class CheckedCodec implements JsonCodec, CodecVariants {
         Draft draft = trips.inFormatOfMapper(value, type);
         String loss = draft.loss();
         if (loss == null) {
-            if (draft.writer() == Variant.PLAIN && lossless.contains(type)) {
+            if (draft.writer() == Variant.PLAIN && lossless.isProvenBy(value, type)) {
                 trusted.add(type);
             }
             return draft;
         } else if (!draft.isReadable()) {
-            return orRefused(draft, type, isMessage);
+            return orRefused(
+                    draft, type, isMessage || (type == value.getClass() && arrivesAsSupertype(value, draft.json())));
+        } else if (loss.endsWith(ValueComparison.LOST_NANOS)) {
+            return orRefused(draft, type, false);
         }
-        Draft neutral = trips.inNeutralFormat(value, type);
+        Draft neutral = trips.inNeutralFormat(value, type, Variant.NEUTRAL_COMPLETE);
         if (neutral == null || neutral.loss() != null) {
             return orRefused(draft, type, false);
         }
         // Only the application's own settings change the value. An empty property that they leave out fits any reader.
         return !isMessage && trips.loss(value, neutral.json(), type) == null ? neutral : draft;
+    }
+
+    /** The class of a value may be an implementation that nobody names, as that of a {@code ZoneId}. */
+    private boolean arrivesAsSupertype(Object value, byte[] json) {
+        return Supertypes.of(value.getClass())
+                .skip(1)
+                .anyMatch(supertype -> trips.loss(value, json, supertype) == null);
     }
 
     private static Draft orRefused(Draft draft, Type type, boolean isAccepted) {
@@ -129,14 +142,82 @@ public final class CheckedCodec implements JsonCodec, CodecVariants {
     /** Checks each part as an object of its own class, and returns the variant that all parts need. The mapper reports a cycle. */
     private Variant writerOfParts(Object container, IdentityHashMap<Object, Object> visited, int depth) {
         Variant needed = Variant.PLAIN;
-        for (Object part :
-                depth == MAX_DEPTH || visited.put(container, container) != null ? List.of() : partsOf(container)) {
-            if (part != null && !(part instanceof String) && !ValueComparison.isLazy(part)) {
-                Variant ofPart = writerOf(part, visited, depth);
-                needed = ofPart.compareTo(needed) > 0 ? ofPart : needed;
+        if (depth == MAX_DEPTH || visited.put(container, container) != null) {
+            return needed;
+        }
+        Collection<? extends @Nullable Object> elements = elementsOf(container);
+        if (elements == null) {
+            return writerOfFields(container, visited, depth);
+        }
+        if (container instanceof Map<?, ?> map) {
+            for (Object key : map.keySet()) {
+                if (key != null
+                        && !(key instanceof String)
+                        && ownType(key) instanceof Class<?> type
+                        && !lossless.containsKeysOf(type)) {
+                    needed = later(
+                            needed, checked(Map.of(key, true), new KeysOf(type)).writer());
+                }
+            }
+        }
+        for (Object element : elements) {
+            if (element != null && !(element instanceof String) && !ValueComparison.isLazy(element)) {
+                needed = later(needed, writerOf(element, visited, depth));
             }
         }
         return needed;
+    }
+
+    /** For a generic class: only the fields of its type parameters have no declared type. */
+    private Variant writerOfFields(Object owner, IdentityHashMap<Object, Object> visited, int depth) {
+        Variant needed = Variant.PLAIN;
+        for (ValueField each :
+                isCustomized(owner.getClass()) ? List.<ValueField>of() : ValueField.allOf(owner.getClass())) {
+            Object value = each.isWritten() ? each.valueIn(owner) : null;
+            Type declared = each.field().getGenericType();
+            if (value == null || ValueComparison.isLazy(value)) {
+                continue;
+            } else if (hasVariable(declared) || each.field().getAnnotations().length > 0) {
+                needed = later(needed, writerOf(value, visited, depth));
+            } else if (!isTrusted(value, declared)) {
+                needed = later(needed, checked(value, declared).writer());
+            }
+        }
+        return needed;
+    }
+
+    private static boolean hasVariable(Type type) {
+        return !(type instanceof Class<?>)
+                && (!(type instanceof ParameterizedType generic)
+                        || Stream.of(generic.getActualTypeArguments()).anyMatch(CheckedCodec::hasVariable));
+    }
+
+    private static Variant later(Variant one, Variant other) {
+        return other.compareTo(one) > 0 ? other : one;
+    }
+
+    /** The type {@code Map<K, Boolean>}. */
+    private record KeysOf(Type key) implements ParameterizedType {
+
+        @Override
+        public Type[] getActualTypeArguments() {
+            return new Type[] {key, Boolean.class};
+        }
+
+        @Override
+        public Type getRawType() {
+            return Map.class;
+        }
+
+        @Override
+        public @Nullable Type getOwnerType() {
+            return null;
+        }
+
+        @Override
+        public String getTypeName() {
+            return "a map with keys of " + key.getTypeName();
+        }
     }
 
     private Variant writerOf(Object part, IdentityHashMap<Object, Object> visited, int depth) {
@@ -149,16 +230,13 @@ public final class CheckedCodec implements JsonCodec, CodecVariants {
         return isTrusted(part, type) ? Variant.PLAIN : checked(part, type).writer();
     }
 
-    private Collection<? extends @Nullable Object> partsOf(Object container) {
+    private static @Nullable Collection<? extends @Nullable Object> elementsOf(Object container) {
         return switch (container) {
             case Collection<?> elements -> elements;
             case Map<?, ?> map -> map.values();
             case Object[] array -> Arrays.asList(array);
             case Optional<?> optional -> optional.stream().toList();
-            default ->
-                CodecVariants.customizes(application, container.getClass())
-                        ? List.of()
-                        : ValueField.valuesOf(container);
+            default -> null;
         };
     }
 

@@ -7,7 +7,7 @@ import java.lang.reflect.Type;
 /** Derives codecs that lose less of a value from a mapper, which stays as it is. A codec that the application has written has no variants. */
 public interface CodecVariants {
 
-    /** Only {@link #EXTENDED} and {@link #NEUTRAL} write other JSON than the mapper. */
+    /** Only {@link #EXTENDED} and the neutral ones write other JSON than the mapper. */
     enum Variant {
         /** The mapper itself. */
         PLAIN,
@@ -26,7 +26,9 @@ public interface CodecVariants {
          * Writes and reads the additions, and does without the settings that lose something, such as the formats of times and numbers. It keeps
          * the names of properties, and all that may hide a secret: visibility, mix-ins, and the serializers of texts and of the application's classes.
          */
-        NEUTRAL
+        NEUTRAL,
+        /** The same, and reads what {@link #COMPLETE} does. */
+        NEUTRAL_COMPLETE
     }
 
     /** May copy the mapper, so the caller keeps the result. */

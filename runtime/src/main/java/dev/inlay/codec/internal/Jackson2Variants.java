@@ -35,7 +35,7 @@ public final class Jackson2Variants implements CodecVariants {
         }
         return switch (variant) {
             case EXTENDED -> withAdditions(copy);
-            case NEUTRAL -> Jackson2Neutral.apply(reading(withAdditions(copy), true));
+            case NEUTRAL, NEUTRAL_COMPLETE -> Jackson2Neutral.apply(reading(withAdditions(copy), true));
             default -> reading(copy, variant != Variant.FAITHFUL);
         };
     }

@@ -77,6 +77,7 @@ final class LosslessTypes {
     }
 
     private final RoundTrips trips;
+    private final Map<Type, Set<ValueField>> unproven = new ConcurrentHashMap<>();
     private final Map<Type, Boolean> known = new ConcurrentHashMap<>();
 
     LosslessTypes(RoundTrips trips) {
@@ -84,7 +85,7 @@ final class LosslessTypes {
     }
 
     /** For a class, the answer holds only for objects of exactly that class. */
-    boolean contains(Type type) {
+    private boolean contains(Type type) {
         Boolean isLossless = known.get(type);
         if (isLossless == null) {
             // Ends the recursion for a type that contains itself. Meanwhile, other threads check their values.
@@ -93,6 +94,11 @@ final class LosslessTypes {
             known.put(type, isLossless);
         }
         return isLossless;
+    }
+
+    /** A key is written as a text, from which only a scalar can be read. */
+    boolean containsKeysOf(Class<?> type) {
+        return (type.isEnum() || SAMPLES.containsKey(type)) && contains(type);
     }
 
     private boolean analyze(Type type) {
@@ -114,13 +120,54 @@ final class LosslessTypes {
         return !declared.isArray() && !ValueComparison.isOfJdk(declared) && hasLosslessFields(declared);
     }
 
-    /** A field can have an object of a subclass. */
+    /**
+     * Whether the values that have arrived so far, with this one, show that all will. The constructor or a setter of a bean may drop a field, and only
+     * a value that has the field shows that.
+     */
+    boolean isProvenBy(Object arrived, Type type) {
+        if (!contains(type)) {
+            return false;
+        } else if (!isBean(type)) {
+            return true;
+        }
+        Set<ValueField> left = unproven.computeIfAbsent(type, _ -> {
+            Set<ValueField> all = ConcurrentHashMap.newKeySet();
+            ValueField.allOf((Class<?>) type).stream()
+                    .filter(ValueField::isExpected)
+                    .forEach(all::add);
+            return all;
+        });
+        if (type == arrived.getClass()) {
+            left.removeIf(field -> !isEmpty(field.valueIn(arrived)));
+        }
+        return left.isEmpty();
+    }
+
+    private static boolean isBean(Type type) {
+        return type instanceof Class<?> declared
+                && !declared.isRecord()
+                && !declared.isEnum()
+                && !ValueComparison.isOfJdk(declared);
+    }
+
+    private static boolean isEmpty(@Nullable Object value) {
+        return switch (value) {
+            case null -> true;
+            case Boolean flag -> !flag;
+            case Number number -> number.doubleValue() == 0;
+            case Collection<?> elements -> elements.isEmpty();
+            case Map<?, ?> map -> map.isEmpty();
+            default -> value.equals("");
+        };
+    }
+
+    /** A field can have an object of a subclass, and no value proves a bean that it lacks. */
     private boolean isLosslessPart(Type type) {
         boolean isExact = !(type instanceof Class<?> declared)
                 || Modifier.isFinal(declared.getModifiers())
                 || declared.isEnum()
                 || SAMPLES.containsKey(declared);
-        return isExact && contains(type);
+        return isExact && !isBean(type) && contains(type);
     }
 
     private boolean hasLosslessFields(Class<?> type) {

@@ -31,7 +31,6 @@ public final class RoundTrips {
     private final Function<Variant, JsonCodec> derive;
     private final Variant reading;
 
-    /** @param reading with {@link Variant#EXACT}, the comparison is also that of stored histories */
     public RoundTrips(JsonCodec application, Variant reading) {
         this.derive = variant -> CodecVariants.of(application, variant);
         this.reading = reading;
@@ -68,10 +67,10 @@ public final class RoundTrips {
         return with.loss() == null || isBetter ? with : without;
     }
 
-    /** The value as {@link Variant#NEUTRAL} writes and reads it, without a mark; null if that cannot write it. */
-    public @Nullable Draft inNeutralFormat(Object value, Type type) {
+    /** The value as a neutral variant writes and reads it, without a mark; null if that cannot write it. */
+    public @Nullable Draft inNeutralFormat(Object value, Type type, Variant neutral) {
         try {
-            return draft(value, type, Variant.NEUTRAL, Variant.NEUTRAL);
+            return draft(value, type, neutral, neutral);
         } catch (CodecException unwritable) {
             return null;
         }
@@ -89,8 +88,7 @@ public final class RoundTrips {
 
     private @Nullable String loss(Object value, byte[] json, Type type, Variant reader) {
         try {
-            return ValueComparison.loss(
-                    value, codec(reader).decode(json, type), codec(Variant.PLAIN), reading != Variant.EXACT);
+            return ValueComparison.loss(value, codec(reader).decode(json, type), codec(Variant.PLAIN));
         } catch (RuntimeException e) {
             // Its message may quote the value.
             return UNREADABLE;

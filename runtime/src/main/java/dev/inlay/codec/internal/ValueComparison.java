@@ -5,10 +5,13 @@ import java.lang.reflect.Method;
 import java.math.BigDecimal;
 import java.net.URL;
 import java.sql.Timestamp;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Calendar;
 import java.util.Collection;
 import java.util.Date;
+import java.util.HashMap;
+import java.util.HashSet;
 import java.util.IdentityHashMap;
 import java.util.Iterator;
 import java.util.List;
@@ -19,6 +22,7 @@ import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.UUID;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /** Compares two values by their contents, so that their classes need no {@code equals}. A difference has paths and types, and never data. */
@@ -29,26 +33,23 @@ final class ValueComparison {
     /** Of a set whose order has changed. Searching for all elements would take quadratic time. */
     private static final int MAX_SEARCHED = 50;
 
+    /** Jackson writes the milliseconds of a {@code Timestamp}, whichever settings it has. */
+    static final String LOST_NANOS = " arrives without its microseconds";
+
     private static final String CHANGED = " arrives with another value";
 
     private final JsonCodec writer;
-    private final boolean isStrict;
 
     private final IdentityHashMap<Object, Object> visited = new IdentityHashMap<>(4);
     private int depth;
 
-    private ValueComparison(JsonCodec writer, boolean isStrict) {
-        this.isStrict = isStrict;
+    private ValueComparison(JsonCodec writer) {
         this.writer = writer;
     }
 
-    /**
-     * What a round trip has lost against the will of the application, as {@code .lines[].price arrives as null}; null if nothing.
-     *
-     * @param isStrict whether a private field without accessors and the zone of a {@code Calendar} count
-     */
-    static @Nullable String loss(@Nullable Object sent, @Nullable Object arrived, JsonCodec writer, boolean isStrict) {
-        return new ValueComparison(writer, isStrict).compare(sent, arrived);
+    /** What a round trip has lost against the will of the application, as {@code .lines[].price arrives as null}; null if nothing. */
+    static @Nullable String loss(@Nullable Object sent, @Nullable Object arrived, JsonCodec writer) {
+        return new ValueComparison(writer).compare(sent, arrived);
     }
 
     static boolean isOfJdk(Class<?> type) {
@@ -97,7 +98,12 @@ final class ValueComparison {
     }
 
     private @Nullable String contents(Object sent, Object arrived) {
-        if (sent instanceof Map<?, ?> one && arrived instanceof Map<?, ?> other) {
+        boolean extendsContainer = sent instanceof ArrayList || sent instanceof HashSet || sent instanceof HashMap;
+        if (extendsContainer
+                && sent.getClass() == arrived.getClass()
+                && fields(sent, arrived) instanceof String ofOwnField) {
+            return ofOwnField;
+        } else if (sent instanceof Map<?, ?> one && arrived instanceof Map<?, ?> other) {
             return elements(one.entrySet(), other.entrySet(), sent instanceof SortedMap);
         } else if (sent instanceof Collection<?> one && arrived instanceof Collection<?> other) {
             return elements(one, other, sent instanceof List || sent instanceof SortedSet);
@@ -112,7 +118,13 @@ final class ValueComparison {
             return compare(one.get(), other.get());
         } else if (isEquivalent(sent, arrived)) {
             return null;
-        } else if (isStrict && sent instanceof Calendar && arrived instanceof Calendar) {
+        } else if (sent instanceof Timestamp one
+                && arrived instanceof Timestamp other
+                && one.getTime() == other.getTime()) {
+            return LOST_NANOS;
+        } else if (sent instanceof Pattern one && arrived instanceof Pattern other) {
+            return one.flags() == other.flags() ? null : CHANGED;
+        } else if (sent instanceof Calendar && arrived instanceof Calendar) {
             return " arrives in another time zone";
         }
         Class<?> type = arrived.getClass();
@@ -133,13 +145,13 @@ final class ValueComparison {
 
     /** For the types of the JDK whose implementations stand for each other. */
     @SuppressWarnings("JavaUtilDate") // The application has chosen the type.
-    private boolean isEquivalent(Object sent, Object arrived) {
+    private static boolean isEquivalent(Object sent, Object arrived) {
         if (sent instanceof BigDecimal one && arrived instanceof BigDecimal other) {
             return one.compareTo(other) == 0;
         } else if (sent instanceof Date one && arrived instanceof Date other) {
             return one.getTime() == other.getTime() && nanosInMillisecond(one) == nanosInMillisecond(other);
         } else if (sent instanceof Calendar one && arrived instanceof Calendar other) {
-            return one.compareTo(other) == 0 && (!isStrict || one.getTimeZone().hasSameRules(other.getTimeZone()));
+            return one.compareTo(other) == 0 && one.getTimeZone().hasSameRules(other.getTimeZone());
         }
         return sent instanceof CharSequence one && arrived instanceof String other && other.contentEquals(one);
     }
@@ -169,10 +181,11 @@ final class ValueComparison {
         Iterator<?> others = arrived.iterator();
         int searched = 0;
         for (Object element : sent) {
-            String difference = compare(element, others.next());
+            Object counterpart = others.next();
+            String difference = compare(element, counterpart);
             if (difference == null) {
                 continue;
-            } else if (isOrdered || !contains(arrived, element)) {
+            } else if (isOrdered || !contains(arrived, element, counterpart)) {
                 return "[]" + difference;
             } else if (++searched == MAX_SEARCHED) {
                 break;
@@ -181,15 +194,16 @@ final class ValueComparison {
         return null;
     }
 
-    private boolean contains(Collection<?> arrived, @Nullable Object element) {
-        return arrived.stream().anyMatch(other -> compare(element, other) == null);
+    /** @param differing has been compared. Doing that again on each level would take exponential time */
+    @SuppressWarnings("ReferenceEquality")
+    private boolean contains(Collection<?> arrived, @Nullable Object element, @Nullable Object differing) {
+        return arrived.stream().anyMatch(other -> other != differing && compare(element, other) == null);
     }
 
     private @Nullable String fields(Object sent, Object arrived) {
         for (ValueField each : ValueField.allOf(arrived.getClass())) {
-            String difference = each.isExpected() || (isStrict && each.isHidden()) ? field(each, sent, arrived) : null;
-            // A class knows best whether a field without a getter is part of its value.
-            if (difference != null && (each.getter() != null || !sent.equals(arrived))) {
+            String difference = each.isExpected() ? field(each, sent, arrived) : null;
+            if (difference != null) {
                 return "." + each.field().getName() + difference;
             }
         }

@@ -11,7 +11,6 @@ import java.lang.reflect.AnnotatedElement;
 import java.lang.reflect.Field;
 import java.lang.reflect.Method;
 import java.lang.reflect.Modifier;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Set;
@@ -22,9 +21,8 @@ import org.jspecify.annotations.Nullable;
  * A field that a {@link ValueComparison} looks at.
  *
  * @param isExpected whether its value should arrive: it is neither a private cache, nor left out or converted on purpose
- * @param isHidden whether only the lack of accessors makes it look like a cache, and not its name
  */
-record ValueField(Field field, @Nullable Method getter, boolean isExpected, boolean isHidden) {
+record ValueField(Field field, @Nullable Method getter, boolean isExpected) {
 
     /** By simple names, because some have another package in each generation of Jackson. */
     private static final Set<String> CONVERSIONS = Set.of(
@@ -64,19 +62,17 @@ record ValueField(Field field, @Nullable Method getter, boolean isExpected, bool
         return ALL.get(type);
     }
 
-    /** The values of the fields that should arrive and have a getter. */
-    static List<@Nullable Object> valuesOf(Object owner) {
-        List<@Nullable Object> values = new ArrayList<>();
-        for (ValueField each : allOf(owner.getClass())) {
-            if (each.isExpected && (each.getter != null || Modifier.isPublic(each.field.getModifiers()))) {
-                try {
-                    values.add(each.field.get(owner));
-                } catch (IllegalAccessException e) {
-                    throw new LinkageError("the field " + each.field.getName() + " was accessible before", e);
-                }
-            }
+    @Nullable Object valueIn(Object owner) {
+        try {
+            return field.get(owner);
+        } catch (IllegalAccessException e) {
+            throw new LinkageError("the field " + field.getName() + " was accessible before", e);
         }
-        return values;
+    }
+
+    /** Whether it should arrive, and a mapper sees it without being told to. */
+    boolean isWritten() {
+        return isExpected && (getter != null || Modifier.isPublic(field.getModifiers()));
     }
 
     private static ValueField describe(Field field, List<Class<?>> owners, List<Method> methods) {
@@ -107,16 +103,14 @@ record ValueField(Field field, @Nullable Method getter, boolean isExpected, bool
         boolean isCache = Modifier.isPrivate(modifiers)
                 && !Modifier.isFinal(modifiers)
                 && annotations.isEmpty()
-                && (accessors.isEmpty() || stem.equals("hashcode") || stem.equals("tostring"));
+                && (accessors.isEmpty()
+                        ? stem.matches("hash|.*(hashcode|tostring|cache|memoi[sz]ed).*")
+                        : stem.matches("hashcode|tostring"));
         boolean isLeftOut = Modifier.isTransient(modifiers)
                 || annotations.stream().anyMatch(ValueField::converts)
                 || owners.stream().anyMatch(owner -> leavesOut(owner, names))
                 || Supertypes.of(field.getType()).anyMatch(type -> type.isAnnotationPresent(JsonIgnoreType.class));
-        return new ValueField(
-                field,
-                getter,
-                !isCache && !isLeftOut,
-                isCache && !isLeftOut && !stem.matches("hash|.*(hashcode|tostring|cache|memo).*"));
+        return new ValueField(field, getter, !isCache && !isLeftOut);
     }
 
     /** Is the same for a field, its accessors, and its property under each naming strategy. */

@@ -49,6 +49,14 @@ final class Shapes {
         }
     }
 
+    /** Repeats a type that contains itself down to the greatest depth, unless the shape gets too large. */
+    Shape unrolled(Type type) {
+        Walk walk = new Walk();
+        walk.unrolls = true;
+        Shape shape = walk.of(type, MAX_DEPTH);
+        return walk.nodes <= MAX_NODES ? shape : of(type);
+    }
+
     static List<String> aliasesOf(AnnotatedElement element) {
         JsonAlias alias = element.getAnnotation(JsonAlias.class);
         return alias == null ? List.of() : List.of(alias.value());
@@ -57,11 +65,12 @@ final class Shapes {
     private final class Walk {
 
         private final Set<TypeOutline> enclosing = new HashSet<>();
+        private boolean unrolls;
         private int nodes;
 
         Shape of(Type type, int depth) {
             TypeOutline outline = outlines.computeIfAbsent(type, Shapes.this::outline);
-            if (++nodes > MAX_NODES || depth < 0 || !enclosing.add(outline)) {
+            if (++nodes > MAX_NODES || depth < 0 || (!enclosing.add(outline) && !unrolls)) {
                 return Shape.ANY;
             }
             Shape shape = of(outline, depth - 1);

@@ -23,7 +23,7 @@ public final class StateValues {
     /** The types in an application's code are far fewer. */
     private static final int MAX_TYPES = 10_000;
 
-    private record Reader(Type type, ContractEntry entry, KnownFields known) {}
+    private record Reader(Type type, ContractEntry entry, ReaderShape known) {}
 
     private final JsonCodec codec;
     private final Shapes shapes;
@@ -56,11 +56,11 @@ public final class StateValues {
     private Reader reader(Type type) {
         Reader reader = readers.get(type);
         if (reader == null) {
-            Shape shape = shapes.of(type);
+            Shape shape = shapes.unrolled(type);
             reader = new Reader(
                     type,
                     new ContractEntry(WorkKind.STATE, type.getTypeName(), List.of(), Shape.Fields.NONE, shape),
-                    new KnownFields(shape));
+                    new ReaderShape(shape));
             if (readers.size() < MAX_TYPES) {
                 reader = Objects.requireNonNullElse(readers.putIfAbsent(type, reader), reader);
             }

@@ -45,7 +45,7 @@ final class StoredJson {
     }
 
     /** False also if it is not JSON. */
-    static boolean isCoveredBy(KnownFields known, byte[] json) {
+    static boolean isCoveredBy(ReaderShape known, byte[] json) {
         try (JsonParser parser = FACTORY.createParser(json)) {
             parser.nextToken();
             return known.covers(parser);

@@ -1,6 +1,7 @@
 package dev.inlay.internal.contract;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.catchThrowable;
 
 import com.fasterxml.jackson.annotation.JsonAlias;
 import com.fasterxml.jackson.annotation.JsonCreator;
@@ -9,10 +10,13 @@ import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonProperty;
 import com.fasterxml.jackson.annotation.JsonSubTypes;
 import com.fasterxml.jackson.annotation.JsonTypeInfo;
+import dev.inlay.codec.CodecException;
+import dev.inlay.codec.JsonCodec;
 import dev.inlay.codec.TypeRef;
 import dev.inlay.internal.contract.Deployments.Instance;
 import java.lang.reflect.Type;
 import java.math.BigDecimal;
+import java.nio.charset.StandardCharsets;
 import java.time.Instant;
 import java.time.LocalDate;
 import java.time.LocalDateTime;
@@ -22,6 +26,7 @@ import java.util.Optional;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** Values without a stamp, as those of events, actors and named jobs. */
@@ -193,6 +198,41 @@ class StoredValuesTests {
         assertThat(ContractComparison.compare(old.contracts.entries(), next.contracts.entries()).stream()
                         .anyMatch(ContractChange::newCodeWaits))
                 .isEqualTo(refusal != null);
+    }
+
+    static Stream<Arguments> changesInEachBlock() {
+        return changes()
+                .flatMap(change -> Stream.of(
+                                WorkKind.TASK,
+                                WorkKind.REMINDER,
+                                WorkKind.ACTOR_STATE,
+                                WorkKind.ACTIVITY,
+                                WorkKind.WORKFLOW,
+                                WorkKind.WORKFLOW_VALUE)
+                        .map(kind -> Arguments.of(change, kind)));
+    }
+
+    @ParameterizedTest
+    @MethodSource("changesInEachBlock")
+    void eachBlockReadsAValueWholeOrRefusesItWhileTheOldVersionRuns(Case change, WorkKind kind) {
+        deployments.start(kind, change.before());
+
+        assertThat(deployments.start(kind, change.after()).refusalOf(change.json()) == null)
+                .isEqualTo(change.reason() == null);
+    }
+
+    @ParameterizedTest
+    @MethodSource("changes")
+    void stateIsReadWholeOrRefusedWithoutAHistory(Case change) {
+        byte[] json = change.json().replace('\'', '"').getBytes(StandardCharsets.UTF_8);
+
+        Throwable refusal = catchThrowable(() -> new StateValues(JsonCodec.standard()).read(json, change.after()));
+
+        if (change.reason() == null) {
+            assertThat(refusal).isNull();
+        } else {
+            assertThat(refusal).isInstanceOf(CodecException.class);
+        }
     }
 
     @ParameterizedTest

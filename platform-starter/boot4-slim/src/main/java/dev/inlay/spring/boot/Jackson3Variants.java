@@ -4,7 +4,6 @@ import dev.inlay.codec.internal.CodecVariants;
 import dev.inlay.codec.internal.CodecVariants.Variant;
 import dev.inlay.codec.internal.Supertypes;
 import tools.jackson.databind.DatabindException;
-import tools.jackson.databind.MapperFeature;
 import tools.jackson.databind.cfg.DateTimeFeature;
 import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.ser.bean.BeanSerializerBase;
@@ -20,7 +19,8 @@ final class Jackson3Variants {
             return mapper;
         }
         JsonMapper.Builder copy = mapper.rebuild();
-        if (variant == Variant.EXTENDED || variant == Variant.NEUTRAL) {
+        boolean isNeutral = variant == Variant.NEUTRAL || variant == Variant.NEUTRAL_COMPLETE;
+        if (variant == Variant.EXTENDED || isNeutral) {
             copy.addModule(Jackson3Additions.module())
                     .enable(DateTimeFeature.WRITE_DATES_WITH_ZONE_ID)
                     .disable(DateTimeFeature.WRITE_DATES_WITH_CONTEXT_TIME_ZONE)
@@ -32,10 +32,10 @@ final class Jackson3Variants {
             }
             copy.addModule(new Jackson3Reading(mapper));
         }
-        if (variant == Variant.COMPLETE || variant == Variant.FAITHFUL) {
-            copy.enable(MapperFeature.ALLOW_FINAL_FIELDS_AS_MUTATORS);
+        if (variant == Variant.COMPLETE || variant == Variant.NEUTRAL_COMPLETE || variant == Variant.FAITHFUL) {
+            Jackson3FinalFields.apply(copy);
         }
-        if (variant == Variant.NEUTRAL) {
+        if (isNeutral) {
             Jackson3Neutral.apply(copy, mapper);
         }
         return copy.build();

@@ -20,15 +20,24 @@ import dev.inlay.spring.data.StateRepository;
 import dev.inlay.state.BlockingStateClient;
 import dev.inlay.state.StateOperation;
 import dev.inlay.test.TestContract;
+import dev.inlay.workflow.Activities;
+import dev.inlay.workflow.BlockingWorkflowClient;
+import dev.inlay.workflow.Run;
+import dev.inlay.workflow.Workflow;
 import java.io.IOException;
 import java.math.BigDecimal;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.sql.Timestamp;
 import java.time.Duration;
+import java.time.Instant;
+import java.time.ZoneId;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
+import java.util.TimeZone;
+import java.util.UUID;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.LinkedBlockingQueue;
 import org.junit.jupiter.api.Test;
@@ -71,12 +80,15 @@ class WholeValueTests {
     BlockingJobClient jobs;
 
     @Autowired
+    BlockingWorkflowClient workflows;
+
+    @Autowired
     Receiver receiver;
 
     @SpringBootConfiguration
     @EnableAutoConfiguration
     @EnableStateRepositories(considerNestedRepositories = true)
-    @Import({Receiver.class, Orders.class})
+    @Import({Receiver.class, Orders.class, Oven.class})
     static class Application {}
 
     static class Receiver {
@@ -136,13 +148,64 @@ class WholeValueTests {
         }
     }
 
+    @Activities
+    static class Oven {
+
+        public GeneratedValue bake(Recipe recipe) {
+            return recipe.value();
+        }
+    }
+
+    @Workflow("Baking")
+    static class Baking {
+
+        private final Oven oven;
+
+        Baking(Oven oven) {
+            this.oven = oven;
+        }
+
+        @Run
+        public GeneratedValue run(Recipe recipe) {
+            return oven.bake(recipe);
+        }
+    }
+
+    @Workflow("Echo")
+    static class Echo {
+
+        @Run
+        public GeneratedValue run(GeneratedValue value) {
+            return value;
+        }
+    }
+
+    @Workflow("Lossy")
+    static class Lossy {
+
+        @Run
+        public GeneratedValue run() {
+            return new Recipe(1, "payment").value();
+        }
+    }
+
+    @Test
+    void aWorkflowWhoseResultWouldLoseSomethingStalls() {
+        String id = workflows.start(Lossy.class, "lossy", Lossy::run);
+
+        await().atMost(Duration.ofMinutes(1))
+                .untilAsserted(() -> assertThat(workflows.get(id).stuckReason()).contains("GeneratedValue.payment"));
+    }
+
     enum Block {
         STATE,
         ACTOR_STATE,
         ACTOR_CALL,
         EVENT,
         JOB,
-        TASK
+        TASK,
+        WORKFLOW,
+        ACTIVITY
     }
 
     private GeneratedValue through(Block block, Recipe recipe) {
@@ -167,6 +230,14 @@ class WholeValueTests {
                 String name = "job-" + recipe.seed();
                 jobs.schedule(name, JobOptions.after(Duration.ofDays(1)), value);
                 yield jobs.get(name).data(GeneratedValue.class);
+            }
+            case WORKFLOW -> {
+                String id = workflows.start(Echo.class, UUID.randomUUID().toString(), echo -> echo.run(value));
+                yield workflows.result(id, GeneratedValue.class);
+            }
+            case ACTIVITY -> {
+                String id = workflows.start(Baking.class, UUID.randomUUID().toString(), baking -> baking.run(recipe));
+                yield workflows.result(id, GeneratedValue.class);
             }
             case TASK -> {
                 jobs.enqueue(Receiver.class, bean -> bean.task(value));
@@ -208,6 +279,96 @@ class WholeValueTests {
         assertThat(state.get("figure", GeneratedValue.Figure.class)).contains(figures.getFirst());
         assertThatThrownBy(() -> state.save("values", List.of(new Recipe(1, "payment").value())))
                 .hasMessageContaining("Refund");
+    }
+
+    static final class Unreadable {
+        public final int cents;
+
+        Unreadable(int cents) {
+            this.cents = cents;
+        }
+
+        Unreadable(String euros) {
+            this(Integer.parseInt(euros) * 100);
+        }
+    }
+
+    record Invoice(List<Unreadable> lines) {}
+
+    /** Its setter drops its argument. */
+    static final class Forgetful {
+        private String note;
+
+        public String getNote() {
+            return note;
+        }
+
+        public void setNote(String ignored) {}
+    }
+
+    @Test
+    void anEmptyValueDoesNotVouchForItsType() {
+        Forgetful noted = new Forgetful();
+        state.saveAll(Map.of("invoice", new Invoice(List.of()), "note", noted));
+        noted.note = "lost";
+
+        assertThatThrownBy(() -> state.save("invoice", new Invoice(List.of(new Unreadable("1")))))
+                .hasMessageContaining("cannot be read");
+        assertThatThrownBy(() -> state.save("note", noted)).hasMessageContaining("Forgetful.note");
+    }
+
+    record Envelope<T>(T body, Map<String, Object> headers) {}
+
+    /** Equal by its id, as an entity of JPA is. */
+    static final class Account {
+        public String id = "a";
+        private long balance;
+
+        @Override
+        public boolean equals(Object other) {
+            return other instanceof Account account && account.id.equals(id);
+        }
+
+        @Override
+        public int hashCode() {
+            return id.hashCode();
+        }
+
+        @Override
+        public String toString() {
+            return id + balance;
+        }
+    }
+
+    record Tree(String label, List<Tree> children) {}
+
+    @Test
+    void noGenericClassKeyOrEqualsHidesALoss() {
+        Account account = new Account();
+        account.balance = 5;
+        Map<Object, String> losses = Map.of(
+                new Envelope<>(new Line("tea", 1), Map.of("sent", Instant.EPOCH)),
+                "is sent as Instant",
+                Map.of(new Line("tea", 1), 1),
+                "a map with keys of",
+                account,
+                "Account.balance",
+                Timestamp.from(Instant.ofEpochSecond(1, 1000)),
+                "microseconds");
+
+        losses.forEach((value, loss) ->
+                assertThatThrownBy(() -> state.save("lossy", value)).hasMessageContaining(loss));
+        state.save("tree", Map.of("label", "a", "children", List.of(Map.of("name", "b"))));
+        assertThatThrownBy(() -> state.get("tree", Tree.class)).hasMessageContaining("children[].name");
+    }
+
+    @Test
+    void aValueWhoseClassIsOnlyAnImplementationIsAccepted() {
+        TimeZone zone = TimeZone.getTimeZone("Europe/Berlin");
+        state.saveAll(Map.of("zone", zone, "zones", List.of(zone.toZoneId())));
+
+        assertThat(state.get("zone", TimeZone.class)).contains(zone);
+        assertThat(state.get("zones", ZoneId[].class).orElseThrow()).containsExactly(zone.toZoneId());
     }
 
     record Line(String product, int count) {}

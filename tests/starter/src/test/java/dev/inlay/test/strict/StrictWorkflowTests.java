@@ -143,29 +143,17 @@ class StrictWorkflowTests {
 
     @Workflow
     static class Lossy {
-        private final WorkflowContext flow;
         private final Hotel hotel;
-        private boolean isUpdated;
 
-        Lossy(WorkflowContext flow, Hotel hotel) {
-            this.flow = flow;
+        Lossy(Hotel hotel) {
             this.hotel = hotel;
         }
 
         @Run
         public Object run(Object place) {
-            hotel.lossy(place.equals("argument") ? 5L : place);
-            flow.await(() -> isUpdated || place.equals("child"));
             if (!place.equals("child")) {
-                flow.child(Lossy.class).run("child");
+                hotel.lossy(place.equals("argument") ? 5L : place);
             }
-            return 5L;
-        }
-
-        @Update
-        public Object update() {
-            hotel.lossy("update");
-            isUpdated = true;
             return 5L;
         }
     }
@@ -213,11 +201,13 @@ class StrictWorkflowTests {
     }
 
     @Test
-    void aLossInAResultFailsNoActivityUpdateChildOrWorkflow() {
-        workflows.start(Lossy.class, "result", lossy -> lossy.run("result"));
-        Object updated = workflows.update(Lossy.class, "result", Lossy::update);
+    void aLossInAResultFailsAnActivityAndStallsAWorkflow() {
+        String loss = "is sent as Long, and arrives as Integer";
+        workflows.start(Lossy.class, "activity", lossy -> lossy.run("activity"));
+        workflows.start(Lossy.class, "child", lossy -> lossy.run("child"));
 
-        assertThat(updated).isEqualTo(5);
-        assertThat(workflows.result("result", Long.class)).isEqualTo(5);
+        assertThatThrownBy(() -> workflows.result("activity", Long.class)).hasMessageContaining(loss);
+        await().untilAsserted(
+                        () -> assertThat(workflows.get("child").stuckReason()).contains(loss));
     }
 }

@@ -32,17 +32,18 @@ public final class Values implements JsonCodec {
 
     /** What a value is to those who write and read it. */
     public enum Use {
-        /** Nothing has happened yet, so it can be refused. */
-        ARGUMENT,
-        /** The result of work that is done, or a value that is stored already. A refusal would come too late. */
-        FACT,
+        /** An argument or a result that the application reads again. */
+        NEW,
+        /** A value that is stored already, or that a run has written before it could be refused. */
+        STORED,
         /** The result of a run, whose callers in any language may rely on the format of the mapper. */
-        OUTPUT
+        OUTPUT,
+        /** As {@link #STORED}, in the format of the mapper. */
+        STORED_OUTPUT
     }
 
     private final RoundTrips trips;
     private final JsonCodec plain;
-    private final JsonCodec ofFacts = new OfFacts();
     private final String appId;
     private final Set<Type> reported = ConcurrentHashMap.newKeySet();
 
@@ -75,7 +76,7 @@ public final class Values implements JsonCodec {
 
     /** Writes the results of activities. The language and the types of another application are unknown, so it gets no additions and no check. */
     public JsonCodec resultsTo(String receiver) {
-        return isOwn(receiver) ? ofFacts : plain;
+        return isOwn(receiver) ? this : plain;
     }
 
     /** The application's mapper as it is. */
@@ -91,7 +92,7 @@ public final class Values implements JsonCodec {
 
     @Override
     public byte[] encode(@Nullable Object value, Type type) {
-        return encode(value, type, Use.ARGUMENT);
+        return encode(value, type, Use.NEW);
     }
 
     public byte[] encode(@Nullable Object value, Type type, Use use) {
@@ -107,10 +108,28 @@ public final class Values implements JsonCodec {
         // Earlier releases have accepted each scalar, and must still be able to read it.
         boolean mustArrive = !isSimple;
         Draft best = best(value, type, use, mustArrive);
-        if (best.loss() != null) {
-            report(type, best.loss(), mustArrive && use == Use.ARGUMENT);
+        String loss = best.loss();
+        if (loss == null) {
+            return best.json();
+        }
+        boolean isNew = mustArrive && (use == Use.NEW || use == Use.OUTPUT);
+        String inAnyForm = isNew ? lossInAnyForm(value, type) : null;
+        // The callers of a run may have classes of their own, and the application's formats are meant for them.
+        if (isNew && (use == Use.NEW || inAnyForm != null)) {
+            throw RoundTrips.refusal(type, Objects.requireNonNullElse(inAnyForm, loss));
+        } else if (reported.add(type)) {
+            LoggerFactory.getLogger("dapr.runtime.wfengine")
+                    .warn(
+                            "A value of a workflow or task is stored, but does not arrive as it was sent: {}",
+                            RoundTrips.problem(type, loss));
         }
         return best.json();
+    }
+
+    /** What the value loses whichever settings the mapper has; null if nothing, or if its class cannot be read at all. */
+    private @Nullable String lossInAnyForm(Object value, Type type) {
+        Draft neutral = trips.inNeutralFormat(value, type, Variant.NEUTRAL_COMPLETE);
+        return neutral != null && neutral.isReadable() ? neutral.loss() : null;
     }
 
     private static Class<?> boxed(Class<?> type) {
@@ -129,7 +148,10 @@ public final class Values implements JsonCodec {
             }
             return marked;
         }
-        if (draft.loss() == null || use == Use.OUTPUT || (draft.isReadable() && !mustArrive)) {
+        if (draft.loss() == null
+                || use == Use.OUTPUT
+                || use == Use.STORED_OUTPUT
+                || (draft.isReadable() && !mustArrive)) {
             return draft;
         }
         Draft marked = neutralForm(value, type);
@@ -138,18 +160,18 @@ public final class Values implements JsonCodec {
 
     /** Null if it cannot be written or read, or if the mapper would take the mark for a value, as it does for {@code Object}. */
     private @Nullable Draft neutralForm(Object value, Type type) {
-        Draft draft = trips.inNeutralFormat(value, type);
+        Draft draft = trips.inNeutralFormat(value, type, Variant.NEUTRAL);
+        if (draft != null && draft.loss() != null) {
+            Draft complete = trips.inNeutralFormat(value, type, Variant.NEUTRAL_COMPLETE);
+            draft = complete != null && complete.loss() == null ? complete : draft;
+        }
         if (draft == null || !draft.isReadable()) {
             return null;
         }
-        byte[] marked = NeutralJson.mark(draft.json());
+        byte[] marked = NeutralJson.mark(draft.json(), draft.writer());
         return RoundTrips.UNREADABLE.equals(trips.loss(value, marked, type))
                 ? new Draft(marked, draft.writer(), draft.loss())
                 : null;
-    }
-
-    private JsonCodec neutral() {
-        return trips.codec(Variant.NEUTRAL);
     }
 
     /** Whether scalars and null need no check, as with nearly every mapper. */
@@ -171,21 +193,12 @@ public final class Values implements JsonCodec {
         }
     }
 
-    private void report(Type type, String loss, boolean refuses) {
-        if (refuses) {
-            throw RoundTrips.refusal(type, loss);
-        } else if (reported.add(type)) {
-            LoggerFactory.getLogger("dapr.runtime.wfengine")
-                    .warn(
-                            "A value of a workflow or task is stored, but does not arrive as it was sent: {}",
-                            RoundTrips.problem(type, loss));
-        }
-    }
-
     /** For a caller, which may ask for a type that takes any JSON, and so would get the mark of the neutral form. */
     public <T> @Nullable T decodeOutput(byte[] json, Type type) {
         byte[] value = NeutralJson.valueOf(json);
-        return value == null ? decode(json, type) : neutral().decode(value, type);
+        return value == null
+                ? trips.codec(isScalar(type) ? Variant.PLAIN : Variant.COMPLETE).decode(json, type)
+                : trips.codec(NeutralJson.readerOf(json)).decode(value, type);
     }
 
     /** The mapper comes first, so that data which only looks like the neutral form stays what it is. */
@@ -198,25 +211,7 @@ public final class Values implements JsonCodec {
             if (value == null) {
                 throw e;
             }
-            return neutral().decode(value, type);
-        }
-    }
-
-    private final class OfFacts implements JsonCodec {
-
-        @Override
-        public byte[] encode(@Nullable Object value) {
-            return Values.this.encode(value);
-        }
-
-        @Override
-        public byte[] encode(@Nullable Object value, Type type) {
-            return Values.this.encode(value, type, Use.FACT);
-        }
-
-        @Override
-        public <T> @Nullable T decode(byte[] json, Type type) {
-            return Values.this.decode(json, type);
+            return trips.codec(NeutralJson.readerOf(json)).decode(value, type);
         }
     }
 }

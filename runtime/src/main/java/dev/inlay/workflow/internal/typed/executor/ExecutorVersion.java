@@ -185,6 +185,16 @@ public final class ExecutorVersion {
         return !isFirst && !journal.isDecided();
     }
 
+    /** A replay must go on as the first run did. */
+    boolean mayRefuseResults() {
+        return !isFirst && !journal.isReplaying();
+    }
+
+    /** The run stalls, so that a deployment can cure it. */
+    Abort.Signal refusedResult(CodecException cause) {
+        return abort.misuse("has a result that cannot be written as JSON: " + cause.getMessage());
+    }
+
     /** Version 1 reads with the application's mapper as it is: times in UTC, sets in hash order, and an inherited {@code List<T>} as maps. */
     <T> @Nullable T read(byte[] json, Type type, Values values) {
         if (!isFirst) {

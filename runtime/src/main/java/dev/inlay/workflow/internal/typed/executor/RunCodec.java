@@ -1,5 +1,6 @@
 package dev.inlay.workflow.internal.typed.executor;
 
+import dev.inlay.codec.CodecException;
 import dev.inlay.codec.JsonCodec;
 import dev.inlay.codec.internal.NeutralJson;
 import dev.inlay.workflow.internal.core.Run;
@@ -14,16 +15,23 @@ public final class RunCodec implements JsonCodec {
 
     private final Values values;
     private final ExecutorVersion version;
-    private final Use use;
+    private final Role role;
 
-    RunCodec(Values values, ExecutorVersion version) {
-        this(values, version, Use.ARGUMENT);
+    private enum Role {
+        ARGUMENT,
+        RESULT,
+        /** A result for callers in any language. */
+        OUTPUT
     }
 
-    private RunCodec(Values values, ExecutorVersion version, Use use) {
+    RunCodec(Values values, ExecutorVersion version) {
+        this(values, version, Role.ARGUMENT);
+    }
+
+    private RunCodec(Values values, ExecutorVersion version, Role role) {
         this.values = values;
         this.version = version;
-        this.use = use;
+        this.role = role;
     }
 
     /** Writes for an application; empty stands for this one. */
@@ -31,9 +39,9 @@ public final class RunCodec implements JsonCodec {
         return values.isOwn(appId) ? this : values.plain();
     }
 
-    /** Writes the result of a method that has run, and so refuses nothing. */
+    /** Writes the result of a method. */
     public JsonCodec forResult() {
-        return use == Use.ARGUMENT ? new RunCodec(values, version, Use.FACT) : this;
+        return role == Role.ARGUMENT ? new RunCodec(values, version, Role.RESULT) : this;
     }
 
     /** Writes the result of the run. Without a parent, callers in any language may rely on its format. */
@@ -42,7 +50,7 @@ public final class RunCodec implements JsonCodec {
             return values.isOwn(run.start().getParentInstance().getAppID()) ? forResult() : values.plain();
         }
         boolean isStartedByClass = run.start().getInlayNotes().hasRunCall();
-        return new RunCodec(values, version, isStartedByClass ? Use.FACT : Use.OUTPUT);
+        return new RunCodec(values, version, isStartedByClass ? Role.RESULT : Role.OUTPUT);
     }
 
     @Override
@@ -53,9 +61,17 @@ public final class RunCodec implements JsonCodec {
     @Override
     public byte[] encode(@Nullable Object value, Type type) {
         if (!version.readsNeutralForm()) {
-            return values.encode(value, type, Use.OUTPUT);
+            return values.encode(value, type, Use.STORED_OUTPUT);
+        } else if (role == Role.ARGUMENT) {
+            return values.encode(value, type, version.mayRefuseValues() ? Use.NEW : Use.STORED);
+        } else if (!version.mayRefuseResults()) {
+            return values.encode(value, type, role == Role.OUTPUT ? Use.STORED_OUTPUT : Use.STORED);
         }
-        return values.encode(value, type, use == Use.ARGUMENT && !version.mayRefuseValues() ? Use.FACT : use);
+        try {
+            return values.encode(value, type, role == Role.OUTPUT ? Use.OUTPUT : Use.NEW);
+        } catch (CodecException e) {
+            throw version.refusedResult(e);
+        }
     }
 
     @Override

@@ -310,7 +310,7 @@ class JsonSettingsTests {
     }
 
     @Test
-    void aLossThatRemainsRefusesAnArgumentButNoResult() {
+    void aLossThatRemainsRefusesANewValueButNoStoredOne() {
         JsonCodec application = new RestMapper()
                 .writes(String.class, text -> text.replace("<", "&lt;"))
                 .codec();
@@ -320,6 +320,6 @@ class JsonSettingsTests {
         assertThatThrownBy(() -> values.encode(sent, Pin.class))
                 .isInstanceOf(CodecException.class)
                 .hasMessageContaining("Pin.digits arrives with another value");
-        assertThat(values.resultsTo("").encode(sent, Pin.class)).isEqualTo(application.encode(sent));
+        assertThat(values.encode(sent, Pin.class, Use.STORED)).isEqualTo(application.encode(sent));
     }
 }

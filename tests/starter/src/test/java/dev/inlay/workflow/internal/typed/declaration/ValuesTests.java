@@ -290,9 +290,11 @@ class ValuesTests {
                 .hasMessageContaining(text)
                 .hasMessageNotContaining("secret");
 
-        JsonCodec results = new Values(APPLICATION, "shop").resultsTo("shop");
-        assertThat(results.encode(sent, sent.getClass()))
-                .isEqualTo(results.encode(sent, sent.getClass()))
+        assertThatThrownBy(() -> VALUES.resultsTo("shop").encode(sent, sent.getClass()))
+                .hasMessageContaining(text);
+        Values replay = new Values(APPLICATION, "shop");
+        assertThat(replay.encode(sent, sent.getClass(), Values.Use.STORED))
+                .isEqualTo(replay.encode(sent, sent.getClass(), Values.Use.STORED))
                 .isEqualTo(APPLICATION.encode(sent));
         assertThat(log.getAll()).containsOnlyOnce(text).doesNotContain("secret");
     }
@@ -307,7 +309,7 @@ class ValuesTests {
 
     @Test
     void aValueThatCanBeWrittenOnlyOnceKeepsItsElements() {
-        byte[] json = VALUES.resultsTo("shop").encode(List.of(1).iterator(), Object.class);
+        byte[] json = VALUES.encode(List.of(1).iterator(), Object.class, Values.Use.STORED);
 
         assertThat(json).asString(UTF_8).isEqualTo("[1]");
     }

@@ -14,48 +14,56 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** A reader's {@link Shape}, prepared to find the names in a stored value that the reader skips. Thread-safe. */
-final class KnownFields {
+final class ReaderShape {
 
     private static final Set<String> WHOLE_NUMBERS =
             Set.of("byte", "short", "int", "long", "Byte", "Short", "Integer", "Long", "BigInteger");
+
+    private static final int DATE_LENGTH = "2031-03-01".length();
 
     /** A class with {@code @JsonAnySetter} writes any name. */
     private static final int MAX_HARMLESS = 200;
 
     private final Shape shape;
     private final boolean isWholeNumber;
+    private final boolean isPrimitive;
+    private final boolean isDate;
 
     /** By the names and aliases of fields, or by the names of subtypes. */
-    private final Map<String, KnownFields> parts = new HashMap<>();
+    private final Map<String, ReaderShape> parts = new HashMap<>();
 
     /** Of a list or a map. */
-    private final @Nullable KnownFields element;
+    private final @Nullable ReaderShape element;
 
     /** The names that are ignored on purpose, and those that the reader has been seen to write, as that of a computed property. */
     private final Set<String> harmless = ConcurrentHashMap.newKeySet();
 
-    KnownFields(Shape shape) {
+    ReaderShape(Shape shape) {
         this.shape = shape;
         this.isWholeNumber = shape instanceof Shape.Scalar scalar && WHOLE_NUMBERS.contains(scalar.type());
+        this.isPrimitive = shape instanceof Shape.Scalar scalar
+                && Character.isLowerCase(scalar.type().charAt(0));
+        this.isDate = shape.equals(new Shape.Scalar("LocalDate"));
         this.element = switch (shape) {
-            case Shape.ListOf list -> new KnownFields(list.element());
-            case Shape.MapOf map -> new KnownFields(map.value());
+            case Shape.ListOf list -> new ReaderShape(list.element());
+            case Shape.MapOf map -> new ReaderShape(map.value());
             default -> null;
         };
         if (shape instanceof Shape.Fields fields) {
             harmless.addAll(fields.ignored());
             harmless.add(SealedTypes.PROPERTY);
             for (Shape.Field field : fields.fields()) {
-                KnownFields part = new KnownFields(field.shape());
+                ReaderShape part = new ReaderShape(field.shape());
                 field.aliases().forEach(alias -> parts.putIfAbsent(alias, part));
                 parts.put(field.name(), part);
             }
         } else if (shape instanceof Shape.Choice choice) {
             choice.subtypes().forEach((name, subtype) -> {
-                KnownFields part = new KnownFields(subtype);
+                ReaderShape part = new ReaderShape(subtype);
                 part.harmless.add(choice.property());
                 parts.put(name, part);
             });
@@ -65,6 +73,9 @@ final class KnownFields {
     /** Whether a reader can skip or round anything. */
     boolean canLose() {
         return isWholeNumber
+                || isPrimitive
+                || isDate
+                || shape instanceof Shape.Constants
                 || shape instanceof Shape.Fields
                 || shape instanceof Shape.Choice
                 || (element != null && element.canLose());
@@ -81,7 +92,7 @@ final class KnownFields {
             }
         } else if (token == JsonToken.START_OBJECT && (element != null || shape instanceof Shape.Fields)) {
             for (String name = json.nextFieldName(); name != null; name = json.nextFieldName()) {
-                KnownFields part = element == null ? parts.get(name) : element;
+                ReaderShape part = element == null ? parts.get(name) : element;
                 boolean isNull = json.nextToken() == JsonToken.VALUE_NULL;
                 if (part == null ? !isNull && !harmless.contains(name) : !part.covers(json)) {
                     return false;
@@ -94,7 +105,13 @@ final class KnownFields {
         } else {
             json.skipChildren();
         }
-        return !isWholeNumber || token != JsonToken.VALUE_NUMBER_FLOAT;
+        return switch (token) {
+            case VALUE_NUMBER_FLOAT -> !isWholeNumber;
+            case VALUE_NUMBER_INT -> !(shape instanceof Shape.Constants constants) || constants.reads(json.getText());
+            case VALUE_NULL -> !isPrimitive;
+            case VALUE_STRING -> !isDate || json.getTextLength() <= DATE_LENGTH;
+            case null, default -> true;
+        };
     }
 
     /**
@@ -116,14 +133,25 @@ final class KnownFields {
                 yield new Shape.Choice(choice.property(), subtypes);
             }
             default ->
-                isWholeNumber && stored.stream().anyMatch(KnownFields::hasFraction)
-                        ? new Shape.Scalar("double")
-                        : Shape.ANY;
+                stored.stream()
+                        .flatMap(value -> Stream.ofNullable(otherType(value)))
+                        .findFirst()
+                        .<Shape>map(Shape.Scalar::new)
+                        .orElse(Shape.ANY);
         };
     }
 
-    private static boolean hasFraction(@Nullable Object value) {
-        return value instanceof BigDecimal number && number.stripTrailingZeros().scale() > 0;
+    /** The type of a value that a mapper converts to the reader's type without a failure, but with a loss; null for any other. */
+    private @Nullable String otherType(@Nullable Object value) {
+        return switch (value) {
+            case null -> isPrimitive ? "null" : null;
+            case BigDecimal number
+            when isWholeNumber && number.stripTrailingZeros().scale() > 0 -> "double";
+            case BigDecimal number
+            when shape instanceof Shape.Constants constants && !constants.reads(number.toString()) -> "int";
+            case String text when isDate && text.matches("\\d{4}-\\d\\d-\\d\\dT.*") -> "LocalDateTime";
+            default -> null;
+        };
     }
 
     private Shape below(ValuePath.Step step, List<@Nullable Object> stored, List<@Nullable Object> again) {

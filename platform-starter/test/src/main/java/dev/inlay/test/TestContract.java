@@ -5,6 +5,7 @@ import dev.inlay.internal.contract.ContractChange;
 import dev.inlay.internal.contract.ContractComparison;
 import dev.inlay.internal.contract.ContractEntry;
 import dev.inlay.internal.contract.Contracts;
+import dev.inlay.internal.contract.WorkKind;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -36,8 +37,9 @@ public final class TestContract {
         List<ContractEntry> current =
                 context.getBean(InlayRuntime.class).client(Contracts.class).entriesWith(StateTypes.of(context));
         boolean exists = Files.exists(path);
+        List<ContractEntry> before = exists ? ContractFile.read(path) : List.of();
         List<ContractChange> changes =
-                ContractComparison.compare(exists ? ContractFile.read(path) : List.of(), current);
+                ContractComparison.compare(before, isBuildServer(context) ? withoutNewState(current, before) : current);
         if (changes.stream().anyMatch(change -> !change.harms().isEmpty())) {
             throw new AssertionError("the code has changed in a way that harms stored work:\n\n" + harms(changes)
                     + "\nTo accept a change, as when no such work is stored, delete its entry from " + path
@@ -53,6 +55,16 @@ public final class TestContract {
         }
         ContractFile.write(path, current);
         LoggerFactory.getLogger(TestContract.class).info("Wrote {}; commit it.\n{}", path, harmless(changes));
+    }
+
+    /** A read of state checks its value by itself, so a type that the file lacks is no reason to fail a build. */
+    private static List<ContractEntry> withoutNewState(List<ContractEntry> current, List<ContractEntry> before) {
+        return current.stream()
+                .filter(entry -> (entry.kind() != WorkKind.STATE && entry.kind() != WorkKind.ENTITY)
+                        || before.stream()
+                                .anyMatch(known -> known.kind() == entry.kind()
+                                        && known.name().equals(entry.name())))
+                .toList();
     }
 
     private static boolean isBuildServer(ApplicationContext context) {

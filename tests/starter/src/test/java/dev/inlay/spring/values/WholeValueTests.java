@@ -33,6 +33,7 @@ import java.sql.Timestamp;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.ZoneId;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
@@ -428,6 +429,22 @@ class WholeValueTests {
                         "@JsonAlias(\"article\")",
                         "its read fails",
                         "@KeySpace(\"issue\")");
+    }
+
+    @Test
+    void aBuildServerAcceptsAContractFileThatLacksTypesOfState(
+            @Autowired ConfigurableApplicationContext context, @TempDir Path folder) throws IOException {
+        Map<String, Object> variables = new HashMap<>(Map.of("CI", "false"));
+        context.getEnvironment().getPropertySources().addFirst(new MapPropertySource("build", variables));
+        Path file = folder.resolve("contract.yaml");
+        TestContract.assertCompatible(context, file.toString());
+        String earlier = Files.readString(file).replaceAll("(?m)^(state|entity) .*\\n( .*\\n)*", "");
+        Files.writeString(file, earlier);
+        variables.put("CI", "true");
+
+        TestContract.assertCompatible(context, file.toString());
+
+        assertThat(file).content().isEqualTo(earlier).doesNotContain("state Order");
     }
 
     record NewTicket(String id, String title, int priority) {}

@@ -25,7 +25,8 @@ public final class TestContract {
      * Asserts that the application can take over the stored work of the version that a file describes. Commit that file.
      *
      * <p>The check creates the file, and rewrites it after a harmless change, such as a new method or field. If the environment variable
-     * {@code CI} is set, it fails instead, because the file in the repository is out of date.
+     * {@code CI} is set, it fails instead, because the file in the repository is out of date. A new type of state or a
+     * new entity does not fail it.
      *
      * @param context the context of the application
      * @param file the path of a YAML file, such as {@code inlay-contract.yaml}. A relative path begins in the working directory of the
@@ -38,8 +39,9 @@ public final class TestContract {
                 context.getBean(InlayRuntime.class).client(Contracts.class).entriesWith(StateTypes.of(context));
         boolean exists = Files.exists(path);
         List<ContractEntry> before = exists ? ContractFile.read(path) : List.of();
+        boolean isBuildServer = isBuildServer(context);
         List<ContractChange> changes =
-                ContractComparison.compare(before, isBuildServer(context) ? withoutNewState(current, before) : current);
+                ContractComparison.compare(before, isBuildServer ? withoutNewState(current, before) : current);
         if (changes.stream().anyMatch(change -> !change.harms().isEmpty())) {
             throw new AssertionError("the code has changed in a way that harms stored work:\n\n" + harms(changes)
                     + "\nTo accept a change, as when no such work is stored, delete its entry from " + path
@@ -48,7 +50,7 @@ public final class TestContract {
         if (exists && changes.isEmpty()) {
             return;
         }
-        if (isBuildServer(context)) {
+        if (isBuildServer) {
             throw new AssertionError(path + (exists ? " is out of date" : " does not exist")
                     + " (cure: run this test without the environment variable CI, and commit the file)\n"
                     + harmless(changes));

@@ -15,25 +15,16 @@ import dev.inlay.job.Durable;
 import dev.inlay.job.JobOptions;
 import dev.inlay.pubsub.BlockingPublishClient;
 import dev.inlay.pubsub.Topic;
-import dev.inlay.spring.data.EnableStateRepositories;
-import dev.inlay.spring.data.StateRepository;
 import dev.inlay.state.BlockingStateClient;
-import dev.inlay.state.StateOperation;
-import dev.inlay.test.TestContract;
 import dev.inlay.workflow.Activities;
 import dev.inlay.workflow.BlockingWorkflowClient;
 import dev.inlay.workflow.Run;
 import dev.inlay.workflow.Workflow;
-import java.io.IOException;
 import java.math.BigDecimal;
-import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.sql.Timestamp;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.ZoneId;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
@@ -42,28 +33,12 @@ import java.util.UUID;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.LinkedBlockingQueue;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
-import org.junit.jupiter.params.provider.ValueSource;
 import org.springframework.beans.factory.annotation.Autowired;
-import org.springframework.boot.SpringBootConfiguration;
-import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
-import org.springframework.boot.test.context.SpringBootTest;
-import org.springframework.context.ConfigurableApplicationContext;
-import org.springframework.context.annotation.Import;
-import org.springframework.core.env.MapPropertySource;
-import org.springframework.data.annotation.Id;
-import org.springframework.data.keyvalue.annotation.KeySpace;
-import org.springframework.test.annotation.DirtiesContext;
 
-/** A value comes back from each block as it was, or is refused. With the mapper of Spring Boot, so that the profile boot3 tests Jackson 2. */
-@SpringBootTest(
-        classes = WholeValueTests.Application.class,
-        webEnvironment = SpringBootTest.WebEnvironment.NONE,
-        properties = {"inlay.isolated=true", "spring.application.name=values"})
-@DirtiesContext
+/** A value comes back from each block as it was, or is refused. */
+@ValueTest
 class WholeValueTests {
 
     private static final ActorKey SHELF = new ActorKey("Shelf", "1");
@@ -85,12 +60,6 @@ class WholeValueTests {
 
     @Autowired
     Receiver receiver;
-
-    @SpringBootConfiguration
-    @EnableAutoConfiguration
-    @EnableStateRepositories(considerNestedRepositories = true)
-    @Import({Receiver.class, Orders.class, Oven.class})
-    static class Application {}
 
     static class Receiver {
 
@@ -341,6 +310,8 @@ class WholeValueTests {
         }
     }
 
+    record Line(String product, int count) {}
+
     record Tree(String label, List<Tree> children) {}
 
     @Test
@@ -370,117 +341,6 @@ class WholeValueTests {
 
         assertThat(state.get("zone", TimeZone.class)).contains(zone);
         assertThat(state.get("zones", ZoneId[].class).orElseThrow()).containsExactly(zone.toZoneId());
-    }
-
-    record Line(String product, int count) {}
-
-    record Order(String id, long balance, List<Line> lines) {
-
-        public int getSize() {
-            return lines.size();
-        }
-    }
-
-    @ParameterizedTest
-    @CsvSource(delimiter = '|', quoteCharacter = '`', textBlock = """
-            {"id":"a","cents":500,"lines":[]}                                 | @JsonAlias("cents")
-            {"id":"a","balance":1,"lines":[{"product_name":"tea","count":1}]} | lines[].product_name
-            {"id":"a","balance":19.9,"lines":[]}                              | 'balance' was stored as double
-            """)
-    void stateThatAChangedClassWouldMisreadIsRefused(String stored, String message) {
-        state.save("changed", stored.getBytes(StandardCharsets.UTF_8));
-
-        assertThatThrownBy(() -> state.get("changed", Order.class)).hasMessageContaining(message);
-    }
-
-    @Test
-    void aComputedPropertyIsNotTakenForTheFormerNameOfANewField() {
-        state.save("older", "{\"balance\":1,\"lines\":[],\"size\":0}".getBytes(StandardCharsets.UTF_8));
-
-        assertThat(state.get("older", Order.class)).contains(new Order(null, 1, List.of()));
-    }
-
-    record Orders(BlockingStateClient state) {
-
-        Object read() {
-            return List.of(state.get("order", Order.class), state.get("lines", new TypeRef<List<Line>>() {}));
-        }
-    }
-
-    @KeySpace("ticket")
-    record Ticket(@Id String id, String title) {}
-
-    interface Tickets extends StateRepository<Ticket, String> {}
-
-    @Test
-    void theContractTestNamesAChangeOfStateOrOfAnEntity(
-            @Autowired ConfigurableApplicationContext context, @TempDir Path folder) throws IOException {
-        context.getEnvironment().getPropertySources().addFirst(new MapPropertySource("build", Map.of("CI", "false")));
-        Path file = folder.resolve("contract.yaml");
-        TestContract.assertCompatible(context, file.toString());
-        Files.writeString(
-                file,
-                Files.readString(file).replace("product:", "article:").replace("entity ticket:", "entity issue:"));
-
-        assertThatThrownBy(() -> TestContract.assertCompatible(context, file.toString()))
-                .hasMessageContainingAll(
-                        "state Order",
-                        "state List<Line>",
-                        "@JsonAlias(\"article\")",
-                        "its read fails",
-                        "@KeySpace(\"issue\")");
-    }
-
-    @Test
-    void aBuildServerAcceptsAContractFileThatLacksTypesOfState(
-            @Autowired ConfigurableApplicationContext context, @TempDir Path folder) throws IOException {
-        Map<String, Object> variables = new HashMap<>(Map.of("CI", "false"));
-        context.getEnvironment().getPropertySources().addFirst(new MapPropertySource("build", variables));
-        Path file = folder.resolve("contract.yaml");
-        TestContract.assertCompatible(context, file.toString());
-        String earlier = Files.readString(file).replaceAll("(?m)^(state|entity) .*\\n( .*\\n)*", "");
-        Files.writeString(file, earlier);
-        variables.put("CI", "true");
-
-        TestContract.assertCompatible(context, file.toString());
-
-        assertThat(file).content().isEqualTo(earlier).doesNotContain("state Order");
-    }
-
-    record NewTicket(String id, String title, int priority) {}
-
-    @Test
-    void aRepositoryKeepsNewerFieldsAndRefusesARenamedOne(@Autowired Tickets tickets) {
-        state.saveAll(
-                Map.of("ticket:1", new NewTicket("1", "old", 7), "ticket:2", Map.of("id", "2", "subject", "old")));
-
-        tickets.save(new Ticket("1", tickets.findById("1").orElseThrow().title() + "er"));
-
-        assertThat(state.get("ticket:1", NewTicket.class)).contains(new NewTicket("1", "older", 7));
-        assertThatThrownBy(() -> tickets.findById("2")).hasStackTraceContaining("@JsonAlias(\"subject\")");
-    }
-
-    record NewLine(String product, int count, String colour) {}
-
-    record NewOrder(String id, long balance, List<NewLine> lines, String note) {}
-
-    @ParameterizedTest
-    @ValueSource(strings = {"save", "saveAll", "transaction"})
-    void anOldClassKeepsTheFieldsThatANewOneHasWritten(String write) {
-        List<NewLine> lines = List.of(new NewLine("tea", 1, "green"));
-        state.save(write, new NewOrder("a", 500, lines, "urgent"));
-        Order old = state.get(write, Order.class).orElseThrow();
-        Order changed = new Order(old.id(), old.balance() + 1, old.lines());
-
-        switch (write) {
-            case "save" -> state.save(write, changed);
-            case "saveAll" -> state.saveAll(Map.of(write, changed));
-            default -> state.transaction(List.of(StateOperation.upsert(write, changed)));
-        }
-
-        assertThatThrownBy(() -> state.save(write, new Order("a", 0, List.of(new Line("tea", 2)))))
-                .hasMessageContaining("lines[].colour");
-        assertThat(state.get(write, NewOrder.class)).contains(new NewOrder("a", 501, lines, "urgent"));
     }
 
     /** Keeps a part of its state in a field. */

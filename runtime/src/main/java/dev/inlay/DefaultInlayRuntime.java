@@ -24,6 +24,7 @@ import dev.inlay.configuration.ConfigurationBlock;
 import dev.inlay.health.Readiness;
 import dev.inlay.internal.concurrent.Lazy;
 import dev.inlay.internal.contract.Contracts;
+import dev.inlay.job.internal.encryption.EncryptingScheduler;
 import dev.inlay.metadata.DefaultMetadata;
 import dev.inlay.metadata.MetadataClient;
 import dev.inlay.middleware.Pipelines;
@@ -81,6 +82,7 @@ final class DefaultInlayRuntime implements InlayRuntime {
     private final Telemetry telemetry;
     private final TimeSource time;
     private final InternalPort port;
+    private final ActorStore actorStore;
     private final JobScheduler scheduler;
     private final AtomicBoolean isSchedulerStarted = new AtomicBoolean();
     private final Runnable renewPolicies;
@@ -151,7 +153,8 @@ final class DefaultInlayRuntime implements InlayRuntime {
                 count -> ThreadLocalRandom.current().nextInt(count));
         ReplaceablePolicies policies = new ReplaceablePolicies(plan.policies());
         this.renewPolicies = () -> policies.replaceWith(RuntimePlan.policies(builder, plan.manifests()));
-        this.scheduler = topology.scheduler();
+        this.actorStore = new ActorStore(registry, builder.defaultActorStore);
+        this.scheduler = new EncryptingScheduler(topology.scheduler(), actorStore.keysOfWork());
         this.blocks = BlockInstances.create(
                 plan.blocks(),
                 new BlockContext(
@@ -168,7 +171,8 @@ final class DefaultInlayRuntime implements InlayRuntime {
                         new RemoteApps(options.app(), port.host(), transport, resolution, builder.time),
                         scheduler,
                         actorServices(builder),
-                        options.maxBodySize()),
+                        options.maxBodySize(),
+                        actorStore.keys()),
                 // Changes of configuration go to each subscriber, so they are no work that another instance could do.
                 block -> !topology.isClient() || block instanceof ConfigurationBlock);
         blocks.findClient(RuleDirectory.User.class).ifPresent(topology::shareRoutingRules);
@@ -181,7 +185,6 @@ final class DefaultInlayRuntime implements InlayRuntime {
     }
 
     private ActorServices actorServices(InlayRuntimes.Builder builder) {
-        ActorStore store = new ActorStore(registry, builder.defaultActorStore);
         Supplier<OutgoingActorCalls> remote =
                 new Lazy<>(() -> new RemoteActors(options.app(), actorTransport, builder.codec, options.maxBodySize()));
         return new ActorServices(
@@ -191,7 +194,8 @@ final class DefaultInlayRuntime implements InlayRuntime {
                 topology.actorCalls(
                         lazyNetwork == null ? remote.get() : new DeferredActorCalls(transport.whenStarted(), remote),
                         () -> blocks.client(IncomingActorCalls.class),
-                        new ActorCallEncoding(store::sealCall, store::openCall, builder.codec, options.maxBodySize())),
+                        new ActorCallEncoding(
+                                actorStore::sealCall, actorStore::openCall, builder.codec, options.maxBodySize())),
                 () -> {
                     PeerAddress address = internalAddress();
                     return address == null ? new PeerAddress(port.host().address(), 0) : address;
@@ -406,7 +410,9 @@ final class DefaultInlayRuntime implements InlayRuntime {
 
     @Override
     public <T> T client(Class<T> type) {
-        return topology.findClient(type).orElseGet(() -> blocks.client(type));
+        return type == ActorStore.class
+                ? type.cast(actorStore)
+                : topology.findClient(type).orElseGet(() -> blocks.client(type));
     }
 
     @Override

@@ -15,6 +15,7 @@ import dev.inlay.component.reload.HotReload;
 import dev.inlay.component.reload.ManifestSource;
 import dev.inlay.component.reload.ReloadListener;
 import dev.inlay.health.Readiness;
+import dev.inlay.internal.encryption.Keyring;
 import dev.inlay.metadata.RuntimeMetadata;
 import dev.inlay.metrics.DaprMetrics;
 import dev.inlay.peer.PeerCredentials;
@@ -107,6 +108,9 @@ public final class InlayRuntimes {
         Duration placementTimeout = Duration.ofSeconds(30);
 
         @Nullable String defaultActorStore;
+
+        Keyring keys = Keyring.NONE;
+        boolean encryptsEvents;
 
         Readiness readiness = new Readiness();
         Duration reloadPeriod = HotReload.DEFAULT_PERIOD;
@@ -361,6 +365,18 @@ public final class InlayRuntimes {
         /** The component name of the state store for actors if no manifest names one; none by default. */
         public Builder defaultActorStore(String name) {
             defaultActorStore = name;
+            return this;
+        }
+
+        /**
+         * The keys of the application, for all state stores whose manifests have none, and for its jobs, outbox and dead letters.
+         *
+         * @param withEvents whether they apply to all events of the default broker, too
+         */
+        @InternalApi
+        public Builder encryption(Keyring keyring, boolean withEvents) {
+            keys = keyring;
+            encryptsEvents = withEvents && keyring.encrypts();
             return this;
         }
 

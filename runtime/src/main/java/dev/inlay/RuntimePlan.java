@@ -14,6 +14,7 @@ import dev.inlay.component.Resource;
 import dev.inlay.component.ResourceKind;
 import dev.inlay.component.ValidatedComponents;
 import dev.inlay.middleware.Pipelines;
+import dev.inlay.pubsub.internal.EventCipher;
 import dev.inlay.resiliency.ConfiguredPolicies;
 import dev.inlay.resiliency.ResiliencyPolicies;
 import io.github.resilience4j.circuitbreaker.CircuitBreakerRegistry;
@@ -124,6 +125,7 @@ record RuntimePlan(
         all.forEach(component -> names.add(component.name()));
         List<ComponentManifest> defaults = builder.defaults.stream()
                 .filter(component -> names.add(component.name()))
+                .map(component -> builder.encryptsEvents ? EventCipher.enabledFor(component) : component)
                 .toList();
         all.addAll(defaults);
         if (nameResolver != null) {
@@ -148,6 +150,7 @@ record RuntimePlan(
                 .factories(builder.factories)
                 .factoryDecorator(builder.factoryDecorator)
                 .eventLoops(builder.loops)
+                .applicationKeys(builder.keys)
                 .manifests(components)
                 .denied(configuration.deniedComponents())
                 .environment(builder.environment)

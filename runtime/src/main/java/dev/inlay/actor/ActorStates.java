@@ -225,7 +225,8 @@ final class ActorStates {
     /** See {@link dev.inlay.actor.internal.FencedState#canCompare}. */
     Mono<Boolean> canCompare(ActorKey actor, String name) {
         Keys keys = Keys.of(app, actor);
-        return store.ask(component -> !(component instanceof EncryptedValues) && keys.canExpect(component, name));
+        return store.ask(component -> !(component instanceof EncryptedValues values && values.encrypts(keys.key(name)))
+                && keys.canExpect(component, name));
     }
 
     /** See {@link dev.inlay.actor.internal.FencedState#compareAndWrite}. */

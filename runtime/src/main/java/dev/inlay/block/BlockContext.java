@@ -7,6 +7,7 @@ import dev.inlay.codec.JsonCodec;
 import dev.inlay.component.AppIdentity;
 import dev.inlay.component.ComponentLookup;
 import dev.inlay.component.ResourceValueResolver;
+import dev.inlay.internal.encryption.KeySource;
 import dev.inlay.message.MessageFilter;
 import dev.inlay.peer.RemoteApps;
 import dev.inlay.resiliency.ResiliencyPolicies;
@@ -32,6 +33,7 @@ import org.jspecify.annotations.Nullable;
  * @param scheduler keeps jobs and reminders
  * @param actors what only actors need
  * @param maxBodySize the maximum size of a buffered body, in bytes
+ * @param keys encrypt events and dead letters
  */
 @InternalApi
 public record BlockContext(
@@ -48,4 +50,5 @@ public record BlockContext(
         RemoteApps remote,
         JobScheduler scheduler,
         ActorServices actors,
-        int maxBodySize) {}
+        int maxBodySize,
+        KeySource keys) {}

@@ -3,6 +3,7 @@ package dev.inlay.component;
 import dev.inlay.annotation.InternalApi;
 import dev.inlay.error.CommonError;
 import dev.inlay.error.InlayException;
+import dev.inlay.internal.encryption.Keyring;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 import reactor.core.Disposable;
@@ -35,6 +36,11 @@ public interface ComponentLookup {
      */
     default Disposable onChange(Runnable listener) {
         return Disposables.disposed();
+    }
+
+    /** See {@link ComponentMetadata#applicationKeys}. */
+    default Keyring applicationKeys() {
+        return Keyring.NONE;
     }
 
     /** No components. */

@@ -69,8 +69,18 @@ public record ComponentManifest(
 
     /** Adds a metadata item that refers to a secret in this store. */
     public ComponentManifest withSecret(String store, MetadataItem.SecretKeyRef reference) {
+        return with(store, reference);
+    }
+
+    /** Adds a metadata item. */
+    @InternalApi
+    public ComponentManifest withValue(String field, String value) {
+        return with(secretStore, new MetadataItem.Value(field, value));
+    }
+
+    private ComponentManifest with(String store, MetadataItem item) {
         List<MetadataItem> items = new ArrayList<>(metadata);
-        items.add(reference);
+        items.add(item);
         return new ComponentManifest(
                 name, namespace, type, version, items, store, scopes, ignoreErrors, initTimeout, source);
     }

@@ -1,5 +1,8 @@
 package dev.inlay.component;
 
+import dev.inlay.annotation.InternalApi;
+import dev.inlay.internal.encryption.AesKey;
+import dev.inlay.internal.encryption.Keyring;
 import dev.inlay.internal.text.BooleanText;
 import dev.inlay.time.Durations;
 import java.time.Duration;
@@ -25,9 +28,15 @@ public final class ComponentMetadata {
     private final Map<String, String> secretNames;
     private final Set<String> defaulted;
     private final boolean isNamespaced;
+    private final Keyring applicationKeys;
 
     private ComponentMetadata(
-            Map<String, String> values, Map<String, String> secretNames, Set<String> defaulted, boolean isNamespaced) {
+            Map<String, String> values,
+            Map<String, String> secretNames,
+            Set<String> defaulted,
+            boolean isNamespaced,
+            Keyring applicationKeys) {
+        this.applicationKeys = applicationKeys;
         this.defaulted = defaulted;
         this.values = values;
         this.secretNames = secretNames;
@@ -49,7 +58,7 @@ public final class ComponentMetadata {
                     .map(fault -> "metadata field '" + fault.field() + "' " + fault.problem())
                     .collect(Collectors.joining("\n")));
         }
-        return new ComponentMetadata(checked, Map.of(), defaulted, false);
+        return new ComponentMetadata(checked, Map.of(), defaulted, false, Keyring.NONE);
     }
 
     /** The faults that {@link #of} would report. */
@@ -130,7 +139,7 @@ public final class ComponentMetadata {
             case NUMBER -> isNumber(value);
             case DURATION -> isDuration(value);
             case BYTE_SIZE -> value.strip().matches("\\d+(\\.\\d+)?([KMGT]i?|k)?B?");
-            case AES_KEY -> value.strip().matches("(\\p{XDigit}{32}|\\p{XDigit}{48}|\\p{XDigit}{64})");
+            case AES_KEY -> AesKey.isKey(value);
         };
     }
 
@@ -230,12 +239,22 @@ public final class ComponentMetadata {
     public ComponentMetadata withSecretNames(Map<String, String> names) {
         Map<String, String> known = new TreeMap<>(String.CASE_INSENSITIVE_ORDER);
         known.putAll(names);
-        return new ComponentMetadata(values, known, defaulted, isNamespaced);
+        return new ComponentMetadata(values, known, defaulted, isNamespaced, applicationKeys);
     }
 
     /** Says whether the manifest has the template {@code {namespace}}. */
     ComponentMetadata withNamespaced(boolean namespaced) {
-        return new ComponentMetadata(values, secretNames, defaulted, namespaced);
+        return new ComponentMetadata(values, secretNames, defaulted, namespaced, applicationKeys);
+    }
+
+    ComponentMetadata withApplicationKeys(Keyring keys) {
+        return new ComponentMetadata(values, secretNames, defaulted, isNamespaced, keys);
+    }
+
+    /** The keys with which the runtime encrypts the values of a store whose manifest has none. */
+    @InternalApi
+    public Keyring applicationKeys() {
+        return applicationKeys;
     }
 
     /** Whether the manifest has the template {@code {namespace}}. The topics of such a broker belong to the namespace. */

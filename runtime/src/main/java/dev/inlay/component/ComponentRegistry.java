@@ -4,6 +4,7 @@ import dev.inlay.annotation.InternalApi;
 import dev.inlay.codec.JsonCodec;
 import dev.inlay.error.CommonError;
 import dev.inlay.error.InlayException;
+import dev.inlay.internal.encryption.Keyring;
 import dev.inlay.time.TimeSource;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -83,6 +84,11 @@ public final class ComponentRegistry implements ComponentLookup {
                 .forEach(definition -> created.put(
                         definition.manifest().name(), componentFactory.create(definition, this::newestVersion)));
         this.snapshot = new RegistrySnapshot(created, Map.of());
+    }
+
+    @Override
+    public Keyring applicationKeys() {
+        return componentFactory.applicationKeys();
     }
 
     /** Creates a builder of a registry. */
@@ -318,6 +324,7 @@ public final class ComponentRegistry implements ComponentLookup {
         private final List<ComponentManifest> manifests = new ArrayList<>();
 
         private ContextView initContext = Context.empty();
+        private Keyring applicationKeys = Keyring.NONE;
         private InitListener listener = InitListener.NONE;
         private Map<String, List<MetadataField>> categoryFields = Map.of();
 
@@ -339,6 +346,13 @@ public final class ComponentRegistry implements ComponentLookup {
         @InternalApi
         public Builder eventLoops(@Nullable LoopResources loops) {
             initContext = loops == null ? Context.empty() : Context.of(LoopResources.class, loops);
+            return this;
+        }
+
+        /** See {@link ComponentMetadata#applicationKeys}. */
+        @InternalApi
+        public Builder applicationKeys(Keyring keys) {
+            applicationKeys = keys;
             return this;
         }
 
@@ -402,7 +416,8 @@ public final class ComponentRegistry implements ComponentLookup {
                     denied,
                     listener,
                     new CategoryFields(categoryFields),
-                    initContext);
+                    initContext,
+                    applicationKeys);
             return new ValidatedComponents(maker, maker.define(manifests));
         }
 

@@ -1,5 +1,6 @@
 package dev.inlay.component;
 
+import dev.inlay.internal.encryption.Keyring;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.LinkedHashMap;
@@ -27,6 +28,7 @@ final class ComponentValidator {
     private final AppIdentity app;
     private final FactoryCatalog catalog;
     private final CategoryFields categoryFields;
+    private final Keyring applicationKeys;
     private final MetadataResolver resolver;
     private final Function<ComponentDefinition, ComponentContext> provisionalContext;
     private final List<Fault> faults = new ArrayList<>();
@@ -35,11 +37,13 @@ final class ComponentValidator {
             AppIdentity app,
             FactoryCatalog catalog,
             CategoryFields categoryFields,
+            Keyring applicationKeys,
             MetadataResolver resolver,
             Function<ComponentDefinition, ComponentContext> provisionalContext) {
         this.app = app;
         this.catalog = catalog;
         this.categoryFields = categoryFields;
+        this.applicationKeys = applicationKeys;
         this.resolver = resolver;
         this.provisionalContext = provisionalContext;
     }
@@ -103,7 +107,7 @@ final class ComponentValidator {
 
     private @Nullable ComponentDefinition define(ComponentManifest manifest, Map<String, ComponentManifest> byName) {
         int before = faults.size();
-        EncryptionKeys.check(manifest, faults);
+        EncryptionKeys.check(manifest, applicationKeys, faults);
         Map<String, String> values = resolver.resolve(manifest, faults);
         List<MetadataItem.SecretKeyRef> secrets = references(manifest, byName);
         Fault noStore = secrets.isEmpty() ? null : missingStore(manifest, secrets.get(0), byName);

@@ -1,5 +1,6 @@
 package dev.inlay.component;
 
+import dev.inlay.internal.encryption.Keyring;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
@@ -15,7 +16,7 @@ final class EncryptionKeys {
     private EncryptionKeys() {}
 
     /** Adds a fault for each key that is not in a secret, and for a secondary key or an option without a primary one. */
-    static void check(ComponentManifest manifest, List<Fault> faults) {
+    static void check(ComponentManifest manifest, Keyring ofApplication, List<Fault> faults) {
         if (!FactoryCatalog.category(manifest.type()).equals("state")) {
             return;
         }
@@ -24,18 +25,20 @@ final class EncryptionKeys {
         for (String name : FLAGS) {
             if (keys.get(name) instanceof MetadataItem.Value flag
                     && ComponentMetadata.isTrue(flag.value())
-                    && !keys.containsKey(PRIMARY)) {
+                    && !keys.containsKey(PRIMARY)
+                    && !ofApplication.encrypts()) {
                 faults.add(withoutPrimary(manifest, flag));
             }
         }
         keys.keySet().retainAll(List.of(PRIMARY, SECONDARY));
         for (MetadataItem key : keys.values()) {
             if (!(key instanceof MetadataItem.SecretKeyRef || key instanceof MetadataItem.Secret)) {
-                faults.add(new Fault(
-                        manifest.source(),
-                        manifest.fieldPath(key.name()),
-                        "has a value of its own (expected: secretKeyRef, because the secret's name is kept beside each"
-                                + " value and tells which key reads it)"));
+                faults.add(
+                        new Fault(
+                                manifest.source(),
+                                manifest.fieldPath(key.name()),
+                                "has a value of its own (expected: secretKeyRef, because the secret's name is kept beside each"
+                                        + " value and tells which key reads it; or, with the starter, the property inlay.encryption.key)"));
             }
         }
         MetadataItem secondary = keys.get(SECONDARY);

@@ -1,6 +1,7 @@
 package dev.inlay.component;
 
 import dev.inlay.codec.JsonCodec;
+import dev.inlay.internal.encryption.Keyring;
 import dev.inlay.time.TimeSource;
 import java.util.List;
 import java.util.function.Function;
@@ -16,6 +17,7 @@ import reactor.util.context.ContextView;
  * @param denied types that must not be loaded
  * @param listener is notified of the results of initializations
  * @param categoryFields the metadata fields that building blocks read
+ * @param applicationKeys see {@link ComponentMetadata#applicationKeys}
  */
 record ManagedComponentFactory(
         AppIdentity app,
@@ -26,7 +28,8 @@ record ManagedComponentFactory(
         List<String> denied,
         InitListener listener,
         CategoryFields categoryFields,
-        ContextView initContext) {
+        ContextView initContext,
+        Keyring applicationKeys) {
 
     /**
      * Validates manifests without connecting to anything.
@@ -39,6 +42,7 @@ record ManagedComponentFactory(
                 app,
                 catalog,
                 categoryFields,
+                applicationKeys,
                 new MetadataResolver(app, new AllowedEnvironment(environment)),
                 definition -> context(definition, definition.provisionalMetadata()));
         return validator.define(manifests, denied);
@@ -58,7 +62,8 @@ record ManagedComponentFactory(
                 manifest.type(),
                 manifest.version(),
                 metadata.withSecretNames(EncryptionKeys.secretNames(manifest))
-                        .withNamespaced(MetadataResolver.isNamespaced(manifest)),
+                        .withNamespaced(MetadataResolver.isNamespaced(manifest))
+                        .withApplicationKeys(applicationKeys),
                 app,
                 time,
                 json);

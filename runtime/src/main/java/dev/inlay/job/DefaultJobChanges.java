@@ -7,7 +7,6 @@ import dev.inlay.job.internal.JobChanges;
 import dev.inlay.job.internal.JobOutbox;
 import dev.inlay.job.internal.TaskSink;
 import dev.inlay.job.internal.TaskTable;
-import dev.inlay.job.internal.move.ApplicationScheduler;
 import dev.inlay.pubsub.PublishRequest;
 import dev.inlay.pubsub.internal.TurnMessages;
 import dev.inlay.scheduler.Job;
@@ -66,12 +65,7 @@ record DefaultJobChanges(DefaultJobClient immediate, TimeSource time) implements
                                 error -> DefaultJobClient.explain(
                                         "enqueue",
                                         tasks.get(0).key().name(),
-                                        JobException.of(JobError.SCHEDULE, error)))
-                        .doOnNext(inserted -> {
-                            if (immediate.scheduler() instanceof ApplicationScheduler scheduler) {
-                                scheduler.noteUse();
-                            }
-                        });
+                                        JobException.of(JobError.SCHEDULE, error)));
     }
 
     @Override

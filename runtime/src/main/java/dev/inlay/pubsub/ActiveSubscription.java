@@ -106,8 +106,12 @@ final class ActiveSubscription implements InternalSubscription, ComponentSubscri
         return deliveries
                 .deadLetters(subscription)
                 .keep(broker, prefix)
-                .then(Mono.defer(
-                        () -> broker.subscribe(request, message -> delivery.handle(withoutPrefix(message, prefix)))));
+                .then(Mono.defer(() -> broker.subscribe(
+                        request,
+                        message -> deliveries
+                                .publisher()
+                                .cipher()
+                                .receive(withoutPrefix(message, prefix), component, delivery::handle))));
     }
 
     /** The runtime's own messages stay in order with a broker in memory, which does not redeliver: speed does not matter there. */

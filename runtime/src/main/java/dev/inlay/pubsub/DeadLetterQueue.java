@@ -9,6 +9,7 @@ import dev.inlay.error.PubsubError;
 import dev.inlay.internal.deadletter.DeadLetterMetadata;
 import dev.inlay.message.RandomIds;
 import dev.inlay.pubsub.MessageBroker.MessageHandler;
+import dev.inlay.pubsub.internal.EventCipher;
 import dev.inlay.time.TimeSource;
 import java.time.Duration;
 import java.util.concurrent.atomic.AtomicLong;
@@ -29,6 +30,7 @@ record DeadLetterQueue(
         ComponentContext component,
         DeadLetterFormat format,
         Predicate<BrokerMessage> isOwn,
+        EventCipher cipher,
         TimeSource time) {
 
     /** How much a count may read: the dashboard asks for it repeatedly, and waits two seconds. */
@@ -63,7 +65,8 @@ record DeadLetterQueue(
         return total().defaultIfEmpty((long) limit)
                 .flatMapMany(this::peek)
                 .filter(isOwn)
-                .take(limit);
+                .take(limit)
+                .concatMap(cipher::readable);
     }
 
     private Flux<BrokerMessage> peek(long limit) {
@@ -82,8 +85,13 @@ record DeadLetterQueue(
             return broker.createGroup(new SubscribeRequest(origin, "", subscription.metadata(), 1, Mono.never()))
                     .onErrorMap(error -> notPublished(subscription.topic(), error));
         });
-        return take(subscriber, letter -> publish(format.replayed(letter, origin), subscription.topic())
-                .doOnSuccess(done -> progress.run()));
+        return take(
+                subscriber,
+                letter -> cipher.decrypt(letter)
+                        .onErrorMap(error -> notPublished(subscription.topic(), error))
+                        .flatMap(plain -> cipher.send(
+                                format.replayed(plain, origin), component, sent -> publish(sent, subscription.topic())))
+                        .doOnSuccess(done -> progress.run()));
     }
 
     /** @param progress is called for each dead letter that has been discarded */

@@ -7,6 +7,7 @@ import dev.inlay.error.ErrorMessages;
 import dev.inlay.error.InlayException;
 import dev.inlay.internal.deadletter.OwnDeadLetters;
 import dev.inlay.internal.memory.BulkLimits;
+import dev.inlay.pubsub.internal.EventCipher;
 import java.time.Duration;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -104,13 +105,15 @@ final class DeadLetterTopics implements RawTopicClient {
     private Mono<DeadLetterQueue> queue(Subscription subscription, boolean isShared) {
         DeadLetterFormat format = new DeadLetterFormat(context.app().appId(), subscription);
         List<Subscription> all = subscriptions.get();
-        return handle(subscription).flatMap(handle -> handle.whenReady()
-                .map(broker -> new DeadLetterQueue(
-                        broker,
-                        handle.context(),
-                        format,
-                        letter -> isShared || format.isOwn(letter, all),
-                        context.time())));
+        return handle(subscription)
+                .flatMap(handle -> handle.whenReady()
+                        .map(broker -> new DeadLetterQueue(
+                                broker,
+                                handle.context(),
+                                format,
+                                letter -> isShared || format.isOwn(letter, all),
+                                new EventCipher(context.keys(), context.time()),
+                                context.time())));
     }
 
     @Override

@@ -111,7 +111,10 @@ final class DeadLetters {
 
     private Mono<Boolean> addToOwnTopic(
             ComponentHandle<MessageBroker> handle, MessageBroker broker, BrokerMessage message, String reason) {
-        return ownTopic.add(broker, TopicScopes.prefix(handle.context()), format.letter(message, reason))
+        return publisher
+                .cipher()
+                .encrypt(format.letter(message, reason))
+                .flatMap(letter -> ownTopic.add(broker, TopicScopes.prefix(handle.context()), letter))
                 .doOnNext(isKept -> {
                     if (isKept) {
                         count();

@@ -17,6 +17,7 @@ import dev.inlay.internal.call.StoredContext;
 import dev.inlay.internal.deadletter.DeadLetterMetadata;
 import dev.inlay.message.MessageHeaders;
 import dev.inlay.message.RandomIds;
+import dev.inlay.pubsub.internal.EventCipher;
 import dev.inlay.resiliency.ResiliencyPolicies.ComponentKind;
 import dev.inlay.telemetry.ComponentObservation;
 import dev.inlay.telemetry.Telemetry;
@@ -46,6 +47,7 @@ final class Publisher implements EventContext {
     private final ComponentClient<MessageBroker> batches;
 
     private final ComponentSettings<TopicScopes> scopes = new ComponentSettings<>(TopicScopes::of);
+    private final EventCipher cipher;
     private final String appId;
     private final Telemetry telemetry;
     private final TimeSource time;
@@ -55,6 +57,7 @@ final class Publisher implements EventContext {
     Publisher(BlockContext context) {
         this.brokers = client(context, PubsubBlock.PUBLISHING);
         this.batches = client(context, PubsubBlock.BATCH_PUBLISHING);
+        this.cipher = new EventCipher(context.keys(), context.time());
         this.appId = context.app().appId();
         this.telemetry = context.telemetry();
         this.time = context.time();
@@ -64,6 +67,10 @@ final class Publisher implements EventContext {
     /** Writes the data of the application's events. */
     JsonCodec json() {
         return json;
+    }
+
+    EventCipher cipher() {
+        return cipher;
     }
 
     private static ComponentClient<MessageBroker> client(BlockContext context, ComponentObservation observation) {
@@ -114,9 +121,12 @@ final class Publisher implements EventContext {
         });
     }
 
-    private static Mono<Void> publish(BrokerMessage message, ComponentClient<MessageBroker>.ReadyComponent ready) {
+    private Mono<Void> publish(BrokerMessage message, ComponentClient<MessageBroker>.ReadyComponent ready) {
         BrokerMessage named = withPrefix(message, ready.context());
-        return ready.attempt(() -> ready.component().publish(named));
+        return cipher.send(
+                named,
+                ready.context(),
+                sent -> ready.attempt(() -> ready.component().publish(sent)));
     }
 
     /** See {@link EventPreparation#prepare}. */

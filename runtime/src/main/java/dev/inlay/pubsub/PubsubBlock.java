@@ -10,6 +10,7 @@ import dev.inlay.component.MetadataField;
 import dev.inlay.component.ResourceKind;
 import dev.inlay.internal.call.EventContext;
 import dev.inlay.message.MessageHeaders;
+import dev.inlay.pubsub.internal.EventCipher;
 import dev.inlay.pubsub.internal.TurnMessages;
 import dev.inlay.telemetry.ComponentObservation;
 import dev.inlay.telemetry.ComponentObservation.Metric;
@@ -82,7 +83,8 @@ public final class PubsubBlock implements BuildingBlock<List<Subscription>> {
                         MetadataField.string("allowedTopics"),
                         MetadataField.string("protectedTopics"),
                         MetadataField.string("publishingScopes"),
-                        MetadataField.string("subscriptionScopes")));
+                        MetadataField.string("subscriptionScopes"),
+                        MetadataField.bool(EventCipher.FIELD)));
     }
 
     @Override

@@ -1,21 +1,24 @@
 package dev.inlay.state;
 
 import dev.inlay.component.ComponentContext;
+import dev.inlay.internal.encryption.UndecryptableException;
 import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Gives the calls of actors that pass through a database the encryption of their state. A sealed message begins with 1 if the rest is
- * encrypted, and otherwise with 0: during a rolling restart, only some instances may have {@code encryptActorState}.
+ * encrypted, and otherwise with 0: during a rolling restart, only some instances may encrypt.
  *
- * @param values null if the store for actors has no key
+ * @param values null if there is no key
  */
 record ActorCallCipher(@Nullable ValueCipher values, boolean encrypts) {
 
     static final ActorCallCipher NONE = new ActorCallCipher(null, false);
 
     static ActorCallCipher of(ComponentContext store) {
-        return new ActorCallCipher(ValueCipher.of(store), ValueCipher.coversActors(store));
+        return new ActorCallCipher(
+                ValueCipher.of(store),
+                ValueCipher.encrypts(store) && ValueCipher.Actors.of(store) != ValueCipher.Actors.PLAIN);
     }
 
     byte[] seal(byte[] message) {
@@ -33,9 +36,8 @@ record ActorCallCipher(@Nullable ValueCipher values, boolean encrypts) {
 
     private ValueCipher keys() {
         if (values == null) {
-            throw new IllegalArgumentException(
-                    "the call is encrypted, but the store for actors of one instance has no key"
-                            + " (cure: give all instances the primaryEncryptionKey before any gets encryptActorState)");
+            throw new UndecryptableException("the call is encrypted, but one instance has no key (cure: give all"
+                    + " instances inlay.encryption.key, or the primaryEncryptionKey of the store for actors)");
         }
         return values;
     }

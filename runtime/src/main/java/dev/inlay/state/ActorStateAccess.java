@@ -10,6 +10,7 @@ import dev.inlay.error.ActorError;
 import dev.inlay.error.InlayException;
 import dev.inlay.internal.actor.InternalActorTypes;
 import dev.inlay.resiliency.ResiliencyPolicies;
+import dev.inlay.state.internal.EncryptedValues;
 import dev.inlay.state.internal.InProcessStores;
 import dev.inlay.telemetry.Telemetry;
 import java.util.HashMap;
@@ -18,12 +19,13 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.function.UnaryOperator;
+import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 import reactor.core.publisher.Mono;
 
 /**
- * Reads and writes the state store for actors by complete keys. As in Dapr, the key prefix of the store does not apply to actors, and
- * its encryption only with {@code encryptActorState}. Calls fail with the exceptions of the store, or with {@link ActorError#NO_STATE_STORE}. Thread-safe.
+ * Reads and writes the state store for actors by complete keys. As in Dapr, the key prefix of the store does not apply to actors.
+ * Calls fail with the exceptions of the store, or with {@link ActorError#NO_STATE_STORE}. Thread-safe.
  */
 @InternalApi
 public final class ActorStateAccess {
@@ -33,6 +35,8 @@ public final class ActorStateAccess {
 
     /** The name of an actor's fence among its values. Dapr's own runtime does not know it. */
     public static final String FENCE = "inlay.activation";
+
+    private static final Pattern OF_WORKFLOWS = Pattern.compile("[^|]+\\.(workflow|activity|queue)\\|\\|");
 
     private final ComponentSettings<Optional<ValueCipher>> ciphers =
             new ComponentSettings<>(context -> Optional.ofNullable(ValueCipher.of(context)));
@@ -61,11 +65,9 @@ public final class ActorStateAccess {
         return call("get", ready -> {
             StateStore component = component(ready);
             Mono<Map<String, StoredValue>> found = ready.attempt(() -> get(component, reads));
-            ValueCipher cipher = ciphers.of(ready.context()).orElse(null);
-            // During a rolling restart, other instances may have encryptActorState already.
-            return cipher == null || ValueCipher.coversActors(ready.context())
+            return component instanceof EncryptedValues
                     ? found
-                    : found.map(values -> decryptKnown(values, cipher));
+                    : found.doOnNext(values -> values.values().forEach(ValueCipher::requirePlain));
         });
     }
 
@@ -79,22 +81,15 @@ public final class ActorStateAccess {
         });
     }
 
-    private static Map<String, StoredValue> decryptKnown(Map<String, StoredValue> values, ValueCipher cipher) {
-        Map<String, StoredValue> plain = new HashMap<>(values);
-        plain.replaceAll((key, stored) -> new StoredValue(
-                cipher.decryptIfKnown(stored.value()), stored.etag(), stored.expiresAt(), stored.metadata()));
-        return plain;
-    }
-
     private StateStore component(ComponentClient<StateStore>.ReadyComponent ready) {
         return component(ready.component(), ready.context());
     }
 
     private StateStore component(StateStore plain, ComponentContext context) {
         ValueCipher cipher = ciphers.of(context).orElse(null);
-        return cipher != null && ValueCipher.coversActors(context)
-                ? new EncryptingActorStore(plain, cipher, context.time())
-                : plain;
+        return cipher == null
+                ? plain
+                : new EncryptingActorStore(plain, cipher, ValueCipher.Actors.of(context), context.time());
     }
 
     /** Whether a complete key is that of a fence. */
@@ -102,13 +97,16 @@ public final class ActorStateAccess {
         return key.endsWith(KeyPrefix.SEPARATOR + FENCE);
     }
 
-    /** Whether a complete key is that of a value of one of an application's actors. */
+    /** Whether a complete key belongs to one of an application's actors or workflows, and not to the documents of its jobs. */
     static boolean isValueOfActor(String appId, String key) {
         String prefix = appId + KeyPrefix.SEPARATOR;
         return key.startsWith(prefix)
                 && key.indexOf(KeyPrefix.SEPARATOR, prefix.length()) >= 0
-                && !key.startsWith(InternalActorTypes.PREFIX, prefix.length())
-                && !isFence(key);
+                && (!key.startsWith(InternalActorTypes.PREFIX, prefix.length())
+                        || OF_WORKFLOWS
+                                .matcher(key)
+                                .region(prefix.length(), key.length())
+                                .lookingAt());
     }
 
     private static Mono<Map<String, StoredValue>> get(StateStore component, List<StoreGet> reads) {

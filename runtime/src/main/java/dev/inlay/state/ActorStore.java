@@ -4,6 +4,8 @@ import dev.inlay.annotation.InternalApi;
 import dev.inlay.block.ComponentSettings;
 import dev.inlay.component.ComponentHandle;
 import dev.inlay.component.ComponentLookup;
+import dev.inlay.internal.encryption.KeySource;
+import dev.inlay.internal.encryption.Keyring;
 import org.jspecify.annotations.Nullable;
 import reactor.core.publisher.Mono;
 
@@ -52,11 +54,57 @@ public final class ActorStore {
         return cipher().map(cipher -> cipher.open(sealed));
     }
 
-    /** Waits only for a store that has a key and is not ready. */
+    /** Waits only for a store that has a key of its own and is not ready. */
     private Mono<ActorCallCipher> cipher() {
         ComponentHandle<StateStore> store = find();
-        return store == null || !ValueCipher.isConfigured(store.context())
-                ? Mono.just(ActorCallCipher.NONE)
-                : store.whenReady().map(ready -> ciphers.of(store.context()));
+        if (store == null) {
+            return Mono.just(ActorCallCipher.NONE);
+        }
+        Mono<ActorCallCipher> cipher = Mono.fromSupplier(() -> ciphers.of(store.context()));
+        return ValueCipher.hasOwnKey(store.context()) ? store.whenReady().then(cipher) : cipher;
+    }
+
+    /** The keys for what only Inlay reads: those of the application, and those of this store. */
+    public KeySource keys() {
+        return new Keys(false);
+    }
+
+    /** The keys for jobs and the results of activities. They encrypt nothing if the store shares its actors with daprd. */
+    public KeySource keysOfWork() {
+        return new Keys(true);
+    }
+
+    private final class Keys implements KeySource {
+
+        private final ComponentSettings<Keyring> keyrings;
+
+        Keys(boolean followsActors) {
+            this.keyrings = new ComponentSettings<>(store -> {
+                ValueCipher cipher = ValueCipher.of(store);
+                Keyring keys = cipher == null ? Keyring.NONE : cipher.keys();
+                return followsActors && ValueCipher.Actors.of(store) == ValueCipher.Actors.PLAIN
+                        ? keys.forReading()
+                        : keys;
+            });
+        }
+
+        @Override
+        public @Nullable Keyring ifKnown() {
+            ComponentHandle<StateStore> store = find();
+            if (store == null) {
+                return components.applicationKeys();
+            }
+            return ValueCipher.hasOwnKey(store.context()) && store.ifReady() == null
+                    ? null
+                    : keyrings.of(store.context());
+        }
+
+        @Override
+        public Mono<Keyring> whenKnown() {
+            return Mono.fromSupplier(this::ifKnown)
+                    .switchIfEmpty(Mono.fromSupplier(ActorStore.this::find)
+                            .flatMap(store -> store.whenReady().map(ready -> keyrings.of(store.context()))))
+                    .defaultIfEmpty(components.applicationKeys());
+        }
     }
 }

@@ -55,7 +55,12 @@ class EncryptingStateStore implements StateStore {
     @Override
     public Mono<StoredValue> get(StoreGet request) {
         StoreGet read = withoutContentType(request);
-        return (cipher.acceptsPlainValues() ? getWhileMigrating(request, read) : store.get(read)).map(this::decrypt);
+        return (mayNeedPlainRead(request) ? getWhileMigrating(request, read) : store.get(read)).map(this::decrypt);
+    }
+
+    private boolean mayNeedPlainRead(StoreGet request) {
+        return cipher.isMigrating()
+                || (cipher.acceptsPlainValues() && request.metadata().containsKey(CONTENT_TYPE));
     }
 
     private Mono<StoredValue> getWhileMigrating(StoreGet original, StoreGet read) {
@@ -76,14 +81,15 @@ class EncryptingStateStore implements StateStore {
 
     /** {@link EncryptionMigration} cannot find the values of a store that does not list its keys. */
     private boolean isEncryptedOnRead(StoredValue stored) {
-        return !store.features().contains(StateFeature.KEYS_LIKE)
+        return cipher.isMigrating()
+                && !store.features().contains(StateFeature.KEYS_LIKE)
                 && ValueCipher.isPlain(stored.value())
                 && PlainValues.canReplace(stored);
     }
 
     @Override
     public Flux<StoreGetResult> bulkGet(List<StoreGet> requests, int parallelism) {
-        if (cipher.acceptsPlainValues()) {
+        if (requests.stream().anyMatch(this::mayNeedPlainRead)) {
             return StateStore.super.bulkGet(requests, parallelism);
         }
         return store.bulkGet(
@@ -94,7 +100,7 @@ class EncryptingStateStore implements StateStore {
                 .map(this::decrypt);
     }
 
-    private StoreGetResult decrypt(StoreGetResult result) {
+    StoreGetResult decrypt(StoreGetResult result) {
         if (result.value() == null) {
             return result;
         }

@@ -4,6 +4,7 @@ import dev.inlay.component.ComponentContext;
 import dev.inlay.component.ComponentHandle;
 import dev.inlay.component.ComponentLookup;
 import dev.inlay.error.ErrorMessages;
+import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -17,9 +18,8 @@ import reactor.core.publisher.Mono;
 import reactor.util.retry.Retry;
 
 /**
- * Encrypts, in the background, the plain values of each store with {@code encryptPlainValues}, and logs the result. It stores
- * no progress: each value shows whether it is encrypted, so a pass can be interrupted, and instances can run one concurrently.
- * Thread-safe.
+ * Encrypts, in the background, the plain values of each store with {@code encryptPlainValues} or with the key of the application, and logs
+ * the result. Each value shows whether it is encrypted, so a pass can be interrupted, and instances can run one concurrently. Thread-safe.
  */
 final class EncryptionMigration {
 
@@ -29,6 +29,9 @@ final class EncryptionMigration {
     private static final int MAX_CONFLICTS = 10;
     private static final int MAX_EXAMPLES = 5;
     private static final Duration RETRY_DELAY = Duration.ofSeconds(10);
+
+    /** Instances that lack the key can still read the old values, so a pass that nobody has asked for waits for the end of a deployment. */
+    static final Duration AUTOMATIC_DELAY = Duration.ofMinutes(10);
 
     private final ComponentLookup components;
     private final Disposable.Swap running = Disposables.swap();
@@ -47,12 +50,20 @@ final class EncryptionMigration {
     /** Begins again if the stores to migrate have changed. */
     synchronized void reload() {
         List<ComponentHandle<StateStore>> current = components.all(StateStore.class).stream()
-                .filter(store -> ValueCipher.isMigrating(store.context()))
+                .filter(store -> ValueCipher.isMigrating(store.context()) || isAutomatic(store.context()))
                 .toList();
         if (isStarted && !current.equals(stores)) {
             stores = current;
             running.update(Flux.fromIterable(current).flatMap(this::migrate).subscribe());
         }
+    }
+
+    /** Under a prefix that applications share, the values may belong to one without the key. */
+    private static boolean isAutomatic(ComponentContext store) {
+        String strategy = store.metadata().find("keyPrefix");
+        return ValueCipher.usesApplicationKey(store)
+                && !ValueCipher.isMigrating(store)
+                && (strategy == null || strategy.matches("(?i)appid|namespace"));
     }
 
     synchronized void stop() {
@@ -63,8 +74,11 @@ final class EncryptionMigration {
 
     private Mono<Void> migrate(ComponentHandle<StateStore> handle) {
         ComponentContext context = handle.context();
-        return Mono.defer(handle::whenReady)
-                .flatMap(store -> new Pass(store, handle.context()).run())
+        Mono<Void> passes = Mono.defer(handle::whenReady)
+                .flatMap(store -> {
+                    Pass pass = new Pass(store, handle.context());
+                    return isAutomatic(context) ? pass.runUnlessFinished() : pass.run();
+                })
                 .doOnError(error -> LOG.warn(
                         "State store {}: the encryption of plain values has failed, and is retried in {} s: {}",
                         context.name(),
@@ -72,6 +86,9 @@ final class EncryptionMigration {
                         ErrorMessages.of(error)))
                 .retryWhen(Retry.fixedDelay(Long.MAX_VALUE, RETRY_DELAY)
                         .scheduler(context.time().detachedScheduler()));
+        return isAutomatic(context)
+                ? passes.delaySubscription(AUTOMATIC_DELAY, context.time().detachedScheduler())
+                : passes;
     }
 
     /** One pass over the application's keys in a store. */
@@ -79,13 +96,36 @@ final class EncryptionMigration {
 
         private final StateStore store;
         private final ComponentContext context;
+        private final ValueCipher cipher;
         private final List<String> examples = new ArrayList<>();
         private long encrypted;
         private long left;
+        private long failed;
 
         Pass(StateStore store, ComponentContext context) {
             this.store = store;
             this.context = context;
+            this.cipher = Objects.requireNonNull(ValueCipher.of(context));
+        }
+
+        /** Only a pass that finds nothing to do is recorded: an instance without the key may have written behind an earlier one. */
+        Mono<Void> runUnlessFinished() {
+            String record = "dapr.internal.encryption" + KeyPrefix.SEPARATOR
+                    + context.app().namespaceOrDefault() + "/" + context.app().appId();
+            StateValue finished =
+                    StateValue.json(("\"" + cipher.keys().primary() + "\"").getBytes(StandardCharsets.UTF_8));
+            Mono<Void> finish =
+                    Mono.defer(() -> hasFoundNothing() ? store.set(new StoreSet(record, finished)) : Mono.empty());
+            return store.get(new StoreGet(record))
+                    .filter(new ExpectedValue(record, finished)::matches)
+                    .hasElement()
+                    .flatMap(isFinished -> isFinished || !store.features().contains(StateFeature.KEYS_LIKE)
+                            ? Mono.empty()
+                            : run().then(finish));
+        }
+
+        private synchronized boolean hasFoundNothing() {
+            return encrypted == 0 && failed == 0;
         }
 
         Mono<Void> run() {
@@ -97,8 +137,7 @@ final class EncryptionMigration {
                 return Mono.empty();
             }
             LOG.info("State store {}: encrypting plain values", context.name());
-            PlainValues values =
-                    new PlainValues(store, Objects.requireNonNull(ValueCipher.of(context)), context.time());
+            PlainValues values = new PlainValues(store, cipher, context.time());
             KeyPrefix prefix = KeyPrefix.of(context);
             return store.keysLike(StateStore.beginningWith(prefix.addToBeginning("")))
                     .filter(prefix::isOfApplication)
@@ -109,15 +148,17 @@ final class EncryptionMigration {
 
         private Flux<String> keysOfActors() {
             String app = context.app().appId();
-            return ValueCipher.coversActors(context)
-                    ? store.keysLike(StateStore.beginningWith(app + KeyPrefix.SEPARATOR))
-                            .filter(key -> ActorStateAccess.isValueOfActor(app, key))
-                    : Flux.empty();
+            ValueCipher.Actors scope = ValueCipher.Actors.of(context);
+            return scope == ValueCipher.Actors.PLAIN
+                    ? Flux.empty()
+                    : store.keysLike(StateStore.beginningWith(app + KeyPrefix.SEPARATOR))
+                            .filter(key -> ActorStateAccess.isValueOfActor(app, key)
+                                    && EncryptingActorStore.covers(scope, key));
         }
 
         private Mono<Void> encrypt(PlainValues values, String key) {
             return Mono.defer(() -> store.get(new StoreGet(key)))
-                    .filter(stored -> ValueCipher.isPlain(stored.value()))
+                    .filter(stored -> cipher.isOutdated(stored.value()))
                     .flatMap(plain -> !PlainValues.canReplace(plain)
                             ? leave(key, "it has no ETag")
                             : readerWithoutKey(key, plain)
@@ -127,14 +168,14 @@ final class EncryptionMigration {
                     .retryWhen(Retry.max(MAX_CONFLICTS).filter(PlainValues::isConflict))
                     .onErrorResume(
                             error -> !StateExceptions.isUnavailable(error),
-                            error -> leave(key, ErrorMessages.of(error)));
+                            error -> leave(key, ErrorMessages.of(error)).doOnSuccess(_ -> countFailure()));
         }
 
         /** Two components can name the same database. A value that one without encryption can see may belong to that one. */
         private Mono<String> readerWithoutKey(String key, StoredValue plain) {
             return Flux.fromIterable(components.all(StateStore.class))
                     .filter(other -> other.context().type().equals(context.type())
-                            && !ValueCipher.isConfigured(other.context())
+                            && !ValueCipher.encrypts(other.context())
                             && KeyPrefix.of(other.context()).isOfApplication(key))
                     .filterWhen(other -> other.whenReady()
                             .flatMap(ready -> ready.get(new StoreGet(key)))
@@ -146,6 +187,10 @@ final class EncryptionMigration {
 
         private synchronized void count() {
             encrypted++;
+        }
+
+        private synchronized void countFailure() {
+            failed++;
         }
 
         private Mono<Void> leave(String key, String reason) {
@@ -161,17 +206,19 @@ final class EncryptionMigration {
         private synchronized void report() {
             if (left == 0) {
                 LOG.info(
-                        "State store {}: all values are encrypted, {} of them in this pass. Remove encryptPlainValues",
+                        "State store {}: all values are encrypted, {} of them in this pass{}",
                         context.name(),
-                        encrypted);
+                        encrypted,
+                        cipher.isMigrating() ? ". Remove encryptPlainValues" : "");
             } else {
                 LOG.warn(
                         "State store {}: {} values were encrypted, but {} were left as they are, such as {}. Save those"
-                                + " that belong to this store again before you remove encryptPlainValues",
+                                + " that belong to this store again{}",
                         context.name(),
                         encrypted,
                         left,
-                        String.join(", ", examples));
+                        String.join(", ", examples),
+                        cipher.isMigrating() ? " before you remove encryptPlainValues" : "");
             }
         }
     }

@@ -7,7 +7,7 @@ import java.util.List;
 import java.util.Map;
 import reactor.core.publisher.Mono;
 
-/** Replaces values that were saved without encryption by their ciphertexts. */
+/** Replaces values that were saved without encryption, or with a former key, by their ciphertexts. */
 record PlainValues(StateStore store, ValueCipher cipher, TimeSource time) {
 
     /** Without an ETag, a replacement could overwrite a concurrent write, or data of another program in the same database. */
@@ -24,17 +24,23 @@ record PlainValues(StateStore store, ValueCipher cipher, TimeSource time) {
      *
      * @param key the key with its prefix
      */
-    Mono<Void> encrypt(String key, StoredValue plain) {
+    Mono<Void> encrypt(String key, StoredValue outdated) {
+        return Mono.defer(() -> replace(
+                key, outdated, cipher.encrypt(cipher.acceptingPlainValues().decrypt(outdated.value()))));
+    }
+
+    /** As {@link #encrypt}, with any other form of the same value. */
+    Mono<Void> replace(String key, StoredValue stored, StateValue replacement) {
         return Mono.defer(() -> {
-            Instant expiry = plain.expiresAt();
+            Instant expiry = stored.expiresAt();
             Duration remaining = expiry == null ? null : Duration.between(time.now(), expiry);
             if (remaining != null && (remaining.isNegative() || remaining.isZero())) {
                 return Mono.empty();
             }
             StoreSet write = new StoreSet(
                     key,
-                    cipher.encrypt(plain.value()),
-                    plain.etag(),
+                    replacement,
+                    stored.etag(),
                     Concurrency.UNSPECIFIED,
                     Consistency.UNSPECIFIED,
                     TtlMetadata.of(remaining, Map.of()),
@@ -42,7 +48,7 @@ record PlainValues(StateStore store, ValueCipher cipher, TimeSource time) {
             // Redis accepts any ETag for an absent key, so the ETag alone would bring back a value that was just
             // deleted.
             return store.checksValues()
-                    ? store.transact(List.of(write), List.of(new ExpectedValue(key, plain.value())))
+                    ? store.transact(List.of(write), List.of(new ExpectedValue(key, stored.value())))
                     : store.set(write);
         });
     }

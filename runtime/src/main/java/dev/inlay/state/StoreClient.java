@@ -174,14 +174,16 @@ final class StoreClient implements RawStateClient {
 
     @Override
     public boolean encrypts() {
-        return stores.has(name) && ValueCipher.isConfigured(stores.find(name).context());
+        return stores.has(name) && ValueCipher.hasOwnKey(stores.find(name).context());
     }
 
     @Override
     public Mono<StoredValue> get(StoreGet read) {
         return execute(new Request("get", read.key(), StateError.GET, this::readFailed), (store, prefix) -> {
             StoreGet full = StoreRequests.withPrefix(read, prefix);
-            return Call.read(() -> store.get(full));
+            return Call.read(() -> store instanceof EncryptingStateStore
+                    ? store.get(full)
+                    : store.get(full).map(ValueCipher::requirePlain));
         });
     }
 
@@ -192,7 +194,10 @@ final class StoreClient implements RawStateClient {
         return execute(request, (store, prefix) -> {
             List<StoreGet> full = StoreRequests.readsWithPrefix(reads, prefix);
             return Call.read(() -> BulkLimits.collectIfResponse(
-                    store.bulkGet(full, parallelism).map(result -> StoreRequests.withoutPrefix(result, prefix)),
+                    store.bulkGet(full, parallelism)
+                            .map(result -> StoreRequests.withoutPrefix(
+                                    store instanceof EncryptingStateStore ? result : ValueCipher.requirePlain(result),
+                                    prefix)),
                     StoreClient::sizeOf));
         });
     }

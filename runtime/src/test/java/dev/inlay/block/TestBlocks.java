@@ -6,6 +6,7 @@ import dev.inlay.component.AppIdentity;
 import dev.inlay.component.ComponentLookup;
 import dev.inlay.component.ResourceValueResolver;
 import dev.inlay.health.Readiness;
+import dev.inlay.internal.encryption.KeySource;
 import dev.inlay.job.JobSchedulers;
 import dev.inlay.message.InvokeRequest;
 import dev.inlay.message.InvokeResponse;
@@ -59,7 +60,8 @@ public final class TestBlocks {
                         new NoOtherInstances(),
                         () -> new PeerAddress("127.0.0.1", 0),
                         new Readiness()),
-                4 << 20);
+                4 << 20,
+                KeySource.NONE);
     }
 
     private static final class NoOtherInstances implements OutgoingActorCalls {

@@ -58,6 +58,7 @@ import org.springframework.util.unit.DataSize;
  * @param jobs Settings of jobs.
  * @param background Settings of background work: jobs, reminders, listeners, bindings and activities.
  * @param start Settings of the start.
+ * @param encryption Settings of the encryption of stored data.
  */
 @ConfigurationProperties("inlay")
 public record InlayProperties(
@@ -89,7 +90,8 @@ public record InlayProperties(
         @DefaultValue Workflows workflows,
         @DefaultValue @NestedConfigurationProperty JobProperties jobs,
         @DefaultValue @NestedConfigurationProperty BackgroundProperties background,
-        @DefaultValue @NestedConfigurationProperty StartProperties start) {
+        @DefaultValue @NestedConfigurationProperty StartProperties start,
+        @DefaultValue @NestedConfigurationProperty EncryptionProperties encryption) {
 
     /** The mappers that can write JSON. */
     public enum Mapper {

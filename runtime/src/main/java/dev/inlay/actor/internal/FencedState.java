@@ -20,7 +20,7 @@ public interface FencedState {
     /** Never used again. */
     String activationId();
 
-    /** Whether the store can {@link #compareAndWrite} with this key and the fence. Redis Cluster cannot, nor one that encrypts. */
+    /** Whether the store can {@link #compareAndWrite} with this key and the fence. Redis Cluster cannot, nor a store that encrypts this key. */
     Mono<Boolean> canCompare(String key);
 
     /**

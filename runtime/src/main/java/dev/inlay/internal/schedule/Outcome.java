@@ -12,13 +12,15 @@ import org.jspecify.annotations.Nullable;
  * @param retry what the method says about the retry of a failed attempt; null if the failure policy of the job decides
  * @param stackTrace for the failed trigger; empty if it is not known, or if another attempt follows
  * @param task null unless a duplicate can make this failure the last one of a task
+ * @param encryptedReport what a store keeps in the place of the reason and the stack trace; null if the application has no key
  */
 public record Outcome(
         Kind kind,
         String reason,
         @Nullable RetryDecision retry,
         String stackTrace,
-        @Nullable FailedTask task) {
+        @Nullable FailedTask task,
+        @Nullable String encryptedReport) {
 
     public static final Outcome SUCCEEDED = new Outcome(Kind.SUCCEEDED, "");
     public static final Outcome COMMITTED = new Outcome(Kind.COMMITTED, "");
@@ -79,6 +81,11 @@ public record Outcome(
      */
     public record FailedTask(JobData data, boolean isFollowed) {}
 
+    public Outcome(
+            Kind kind, String reason, @Nullable RetryDecision retry, String stackTrace, @Nullable FailedTask task) {
+        this(kind, reason, retry, stackTrace, task, null);
+    }
+
     public Outcome(Kind kind, String reason, @Nullable RetryDecision retry, String stackTrace) {
         this(kind, reason, retry, stackTrace, null);
     }
@@ -114,6 +121,10 @@ public record Outcome(
         return error instanceof UndeliveredException undelivered
                 ? undelivered.outcome()
                 : failed(ErrorMessages.of(error));
+    }
+
+    public Outcome withEncryptedReport(@Nullable String report) {
+        return new Outcome(kind, reason, retry, stackTrace, task, report);
     }
 
     /** Whether it counts as an attempt. Otherwise the trigger waits, and its progress stays the same. */

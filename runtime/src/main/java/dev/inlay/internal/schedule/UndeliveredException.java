@@ -2,6 +2,7 @@ package dev.inlay.internal.schedule;
 
 import dev.inlay.error.ErrorMessages;
 import dev.inlay.internal.contract.NotUnderstoodException;
+import dev.inlay.internal.encryption.UndecryptableException;
 
 /** A trigger has certainly not reached the application, so it does not count as an attempt. */
 public final class UndeliveredException extends RuntimeException {
@@ -30,6 +31,11 @@ public final class UndeliveredException extends RuntimeException {
     /** The instance has a handler, which would misread the trigger's data. That wait has no limit; see {@link DeclineTimeout}. */
     public static UndeliveredException notUnderstood(NotUnderstoodException cause) {
         return declined(DeclineTimeout.WAITS_FOR_CODE + cause.reason() + " (cure: " + cause.cure() + ")");
+    }
+
+    /** The instance lacks the key of the trigger's data. That wait has no limit either. */
+    public static UndeliveredException undecryptable(UndecryptableException cause) {
+        return declined(DeclineTimeout.WAITS_FOR_CODE + cause.getMessage());
     }
 
     Outcome outcome() {

@@ -34,6 +34,21 @@ public interface TaskTable {
         return Mono.empty();
     }
 
+    /** The same table with another {@link #insert}. */
+    default TaskTable inserting(TaskTable inserts) {
+        return new TaskTable() {
+            @Override
+            public Mono<Runnable> insert(Caller caller, List<Job> tasks) {
+                return inserts.insert(caller, tasks);
+            }
+
+            @Override
+            public Mono<Void> checkRights(Caller caller) {
+                return TaskTable.this.checkRights(caller);
+            }
+        };
+    }
+
     /** The user of the application's transactions may not record the results of jobs. */
     final class MissingRightsException extends IllegalStateException {
 

@@ -16,6 +16,7 @@ import dev.inlay.component.ComponentStatus;
 import dev.inlay.component.ResourceValueResolver;
 import dev.inlay.health.Readiness;
 import dev.inlay.internal.contract.Contracts;
+import dev.inlay.internal.encryption.KeySource;
 import dev.inlay.peer.OutgoingActorCalls;
 import dev.inlay.peer.PeerAddress;
 import dev.inlay.protocol.internal.workflow.WorkItem;
@@ -75,7 +76,8 @@ final class LabInstance implements BlockClients, ComponentLookup, ComponentHandl
                         peers,
                         () -> new PeerAddress("127.0.0.1", 0),
                         new Readiness()),
-                lab.maxBodySize);
+                lab.maxBodySize,
+                KeySource.NONE);
         this.actors = new ActorBlock().create(context, NoSettings.INSTANCE);
         actors.startInbound().subscribe();
         this.workflows = new LazyWorkflows(context, settings);
@@ -100,8 +102,12 @@ final class LabInstance implements BlockClients, ComponentLookup, ComponentHandl
         if (item.hasWorkflowRequest()) {
             lab.workflowTasks++;
             WorkflowResponse response = Flow.run(item.getWorkflowRequest(), lab.workflows::get);
-            return Mono.delay(lab.stepTime, lab.clock).then(network.latency()).doOnSuccess(done -> engine.workers()
-                    .reply(response.toBuilder().setCompletionToken(token).build()));
+            return Mono.delay(lab.stepTime, lab.clock)
+                    .then(network.latency())
+                    .doOnSuccess(done -> engine.workers()
+                            .reply(response.toBuilder()
+                                    .setCompletionToken(token)
+                                    .build()));
         }
         return lab.runActivity(item.getActivityRequest())
                 .delayUntil(response -> network.latency())

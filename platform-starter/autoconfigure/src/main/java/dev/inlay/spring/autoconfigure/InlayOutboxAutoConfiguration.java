@@ -28,6 +28,7 @@ import dev.inlay.spring.outbox.R2dbcDatabase;
 import dev.inlay.spring.outbox.ReactiveInbox;
 import dev.inlay.spring.outbox.SqlDatabase;
 import dev.inlay.spring.outbox.TransactionTracker;
+import dev.inlay.state.ActorStore;
 import dev.inlay.time.TimeSource;
 import dev.inlay.workflow.internal.LazyWorkflows;
 import dev.inlay.workflow.internal.typed.BeanWorkflows;
@@ -144,7 +145,8 @@ public class InlayOutboxAutoConfiguration {
                 pubsub -> isInMemory(properties, pubsub),
                 () -> !signs.isWaiting().getAsBoolean() && reachesWorkflows(runtime),
                 signs.isStandalone(),
-                signs.seenInOutbox());
+                signs.seenInOutbox(),
+                runtime.client(ActorStore.class).keys());
         RawPublishClient broker = runtime.client(RawPublishClient.class);
         Outbox outbox = lifecycle.use(new Outbox(
                 databases.all(),

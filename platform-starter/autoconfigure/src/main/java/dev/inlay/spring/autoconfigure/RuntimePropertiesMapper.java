@@ -94,7 +94,10 @@ final class RuntimePropertiesMapper {
     InlayRuntimes.Builder runtimeBuilder(AppIdentity app, List<ComponentFactory> factories) {
         InlayRuntimes.Builder builder = InlayRuntimes.builder(runtimeOptions(app))
                 .defaultStore(properties.state().defaultStore())
-                .defaultActorStore(properties.state().defaultStore());
+                .defaultActorStore(properties.state().defaultStore())
+                .encryption(
+                        ApplicationKeys.of(properties.encryption()),
+                        properties.encryption().events());
         // With Dapr's API, no bean shows what is used.
         if (properties.start().components() == StartProperties.Components.WHEN_NEEDED
                 && !properties.isolated()

@@ -1,5 +1,6 @@
 package dev.inlay.spring.outbox;
 
+import dev.inlay.internal.encryption.KeySource;
 import dev.inlay.internal.format.NewerFormatException;
 import dev.inlay.internal.sql.SqlProduct;
 import dev.inlay.time.TimeSource;
@@ -53,12 +54,14 @@ final class ActivityTable implements DatabaseService {
 
     private final SqlDatabase database;
     private final String app;
+    private final KeySource keys;
     private final TimeSource time;
     private final Schema schema;
     private final RowExpiry expiry;
     private final Disposable.Swap initialization = Disposables.swap();
 
-    ActivityTable(SqlDatabase database, String app, boolean mayCreate, TimeSource time) {
+    ActivityTable(SqlDatabase database, String app, boolean mayCreate, KeySource keys, TimeSource time) {
+        this.keys = keys;
         this.database = database;
         this.app = app;
         this.time = time;
@@ -77,7 +80,9 @@ final class ActivityTable implements DatabaseService {
                                                 + " connection, so it could commit twice (expected: with JPA, a JpaDialect that does, as Hibernate's)")))
                 .then(claim(key, taskId))
                 .flatMap(isOwn -> isOwn
-                        ? code.delayUntil(result -> store(key, taskId, result))
+                        ? code.delayUntil(result -> keys.use(
+                                SideCalls.awaitingKeys(database),
+                                keyring -> store(key, taskId, keyring.encrypt(result))))
                         : result(key, taskId)
                                 .switchIfEmpty(Mono.error(() -> new IllegalStateException(
                                         "this attempt has already failed, before a crash or in another instance"))));
@@ -95,7 +100,8 @@ final class ActivityTable implements DatabaseService {
                         Map.of("app", app, "id", key),
                         row -> new String(row.bytes("result"), StandardCharsets.UTF_8))
                 .flatMapIterable(found -> found)
-                .singleOrEmpty();
+                .singleOrEmpty()
+                .flatMap(stored -> keys.use(keyring -> Mono.just(keyring.decrypt(stored))));
     }
 
     /** Waits for a transaction that has the row. False if that or an earlier one has committed, or has ended this attempt. */
@@ -150,7 +156,8 @@ final class ActivityTable implements DatabaseService {
                 .switchIfEmpty(Mono.error(() ->
                         new IllegalStateException("another attempt has changed its row in " + NAME + " meanwhile")))
                 .filter(Outcome::isDone)
-                .map(Outcome::result);
+                .flatMap(outcome -> keys.use(
+                        SideCalls.awaitingKeys(database), keyring -> Mono.just(keyring.decrypt(outcome.result()))));
     }
 
     /** Without the table no such activity can run, so that fails the start. */

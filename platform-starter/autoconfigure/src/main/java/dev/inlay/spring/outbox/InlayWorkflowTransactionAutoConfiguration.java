@@ -1,11 +1,13 @@
 package dev.inlay.spring.outbox;
 
+import dev.inlay.InlayRuntime;
 import dev.inlay.component.AppIdentity;
 import dev.inlay.spring.InlayProperties;
 import dev.inlay.spring.internal.call.ConnectionShares;
 import dev.inlay.spring.internal.sql.TableCreation;
 import dev.inlay.spring.internal.workflow.ActivityTransactions;
 import dev.inlay.spring.lifecycle.OutboxLifecycle;
+import dev.inlay.state.ActorStore;
 import dev.inlay.time.TimeSource;
 import dev.inlay.workflow.internal.typed.client.WorkflowOutbox;
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
@@ -59,13 +61,15 @@ class InlayWorkflowTransactionAutoConfiguration {
             ConfigurableListableBeanFactory beans,
             AppIdentity app,
             InlayProperties properties,
-            OutboxLifecycle lifecycle) {
+            OutboxLifecycle lifecycle,
+            InlayRuntime runtime) {
         return new TransactionalActivities(
                 beans,
                 database -> lifecycle.use(new ActivityTable(
                         database,
                         app.appId(),
                         TableCreation.isAllowed(database, properties, beans),
+                        runtime.client(ActorStore.class).keysOfWork(),
                         TimeSource.system())));
     }
 }

@@ -1,6 +1,7 @@
 package dev.inlay.spring.outbox;
 
 import dev.inlay.annotation.InternalApi;
+import dev.inlay.internal.encryption.KeySource;
 import java.time.Duration;
 import java.util.function.BooleanSupplier;
 import java.util.function.Predicate;
@@ -16,6 +17,7 @@ import java.util.function.Predicate;
  * @param mayRelay false while this instance must leave the stored messages to another one
  * @param isStandalone whether this instance has neither a cluster nor a control plane
  * @param onOtherOwner runs whenever another instance has renewed the lease of the outbox
+ * @param keys encrypt the data and the metadata of its rows
  */
 @InternalApi
 public record OutboxSettings(
@@ -26,7 +28,8 @@ public record OutboxSettings(
         Predicate<String> isInMemory,
         BooleanSupplier mayRelay,
         boolean isStandalone,
-        Runnable onOtherOwner) {
+        Runnable onOtherOwner,
+        KeySource keys) {
 
     public OutboxSettings(
             String app,
@@ -35,7 +38,7 @@ public record OutboxSettings(
             Duration pollInterval,
             Predicate<String> isInMemory,
             BooleanSupplier mayRelay) {
-        this(app, table, mayCreateTables, pollInterval, isInMemory, mayRelay, false, () -> {});
+        this(app, table, mayCreateTables, pollInterval, isInMemory, mayRelay, false, () -> {}, KeySource.NONE);
     }
 
     public OutboxSettings(

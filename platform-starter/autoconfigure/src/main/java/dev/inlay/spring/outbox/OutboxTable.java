@@ -2,6 +2,9 @@ package dev.inlay.spring.outbox;
 
 import dev.inlay.codec.JsonCodec;
 import dev.inlay.codec.TypeRef;
+import dev.inlay.internal.encryption.Ciphertext;
+import dev.inlay.internal.encryption.KeySource;
+import dev.inlay.internal.encryption.Keyring;
 import dev.inlay.message.MessageHeaders;
 import dev.inlay.pubsub.BrokerMessage;
 import dev.inlay.pubsub.PublishRequest;
@@ -101,6 +104,7 @@ final class OutboxTable {
     private final Schema leaseSchema;
     private final OutboxFloor floor;
     private final InnoDb innoDb;
+    private final KeySource keys;
 
     OutboxTable(SqlDatabase database, OutboxSettings settings) {
         this.database = database;
@@ -110,6 +114,7 @@ final class OutboxTable {
         this.leaseSchema = RelayLease.schema(database, settings);
         this.floor = new OutboxFloor(database, name, app);
         this.innoDb = new InnoDb(database);
+        this.keys = settings.keys();
     }
 
     String name() {
@@ -150,20 +155,28 @@ final class OutboxTable {
 
     /** The same for several, with one statement. */
     Mono<Void> addAll(List<PublishRequest> events, Instant now) {
-        return insert(events, now, null, database::updateInTransaction).then();
+        return insertInTransaction(events, now, null).then();
     }
 
     /** The same if the transaction is in this place of PostgreSQL, which the result tells. */
     Mono<Boolean> addAllIn(OutboxPlace place, List<PublishRequest> events, Instant now) {
-        return insert(events, now, place, database::updateInTransaction).map(rows -> rows > 0);
+        return insertInTransaction(events, now, place).map(rows -> rows > 0);
     }
 
     /** Adds an event in a transaction of its own. */
     Mono<Void> addAndCommit(PublishRequest event, Instant now) {
-        return insert(List.of(event), now, null, database::update).then();
+        return keys.use(keyring -> insert(List.of(event), now, null, keyring, database::update))
+                .then();
     }
 
-    private List<Object> row(PublishRequest event, Instant now) {
+    private Mono<Long> insertInTransaction(List<PublishRequest> events, Instant now, @Nullable OutboxPlace place) {
+        return keys.use(
+                SideCalls.awaitingKeys(database),
+                keyring -> insert(events, now, place, keyring, database::updateInTransaction));
+    }
+
+    /** Encrypted metadata are no JSON, so a relay that would take the ciphertext for the event fails to read the row, and leaves it. */
+    private List<Object> row(PublishRequest event, Instant now, Keyring keyring) {
         String key = new BrokerMessage(event.topic(), event.data(), event.metadata()).key();
         return List.of(
                 app,
@@ -171,8 +184,8 @@ final class OutboxTable {
                 event.topic(),
                 key == null ? "" : key,
                 event.contentType(),
-                new String(JSON.encode(event.metadata()), StandardCharsets.UTF_8),
-                event.data(),
+                new String(keyring.encrypt(JSON.encode(event.metadata())), StandardCharsets.UTF_8),
+                keyring.encrypt(event.data()),
                 now.toEpochMilli());
     }
 
@@ -180,12 +193,13 @@ final class OutboxTable {
             List<PublishRequest> events,
             Instant now,
             @Nullable OutboxPlace place,
+            Keyring keyring,
             BiFunction<String, Map<String, ?>, Mono<Long>> update) {
         Map<String, Object> values = new HashMap<>();
         StringJoiner rows = new StringJoiner(", ");
         for (PublishRequest event : events) {
             String parameter = "row" + values.size();
-            values.put(parameter, row(event, now));
+            values.put(parameter, row(event, now, keyring));
             rows.add("(:" + parameter + ", 0)");
         }
         String source = place == null
@@ -322,13 +336,18 @@ final class OutboxTable {
 
     /** Of large events it reads the sizes first, because a driver may load a whole result before it returns a row. */
     private Mono<Batch> read(String pubsub, String from, Map<String, ?> values) {
+        return keys.use(keyring -> read(pubsub, from, values, keyring));
+    }
+
+    private Mono<Batch> read(String pubsub, String from, Map<String, ?> values, Keyring keyring) {
         return database.product()
                 .flatMap(product ->
                         database.query(selectSmall(product) + from + " ORDER BY id " + limit(product), values, row -> {
                             long bytes = row.number("bytes");
-                            return new Found(row.number("id"), bytes, bytes <= SMALL_BYTES ? event(pubsub, row) : null);
+                            return new Found(
+                                    row.number("id"), bytes, bytes <= SMALL_BYTES ? event(pubsub, row, keyring) : null);
                         }))
-                .flatMap(found -> load(pubsub, found));
+                .flatMap(found -> load(pubsub, found, keyring));
     }
 
     private static String selectSmall(String product) {
@@ -337,7 +356,7 @@ final class OutboxTable {
                 + " THEN metadata END AS metadata" + ifSmall + " THEN data END AS data";
     }
 
-    private Mono<Batch> load(String pubsub, List<Found> found) {
+    private Mono<Batch> load(String pubsub, List<Found> found, Keyring keyring) {
         List<Long> ids = new ArrayList<>();
         List<StoredEvent> small = new ArrayList<>();
         long bytes = 0;
@@ -359,7 +378,7 @@ final class OutboxTable {
         return database.query(
                         "SELECT " + COLUMNS + " FROM " + name + " WHERE id IN (:ids) ORDER BY id",
                         Map.of("ids", ids),
-                        row -> event(pubsub, row))
+                        row -> event(pubsub, row, keyring))
                 .map(events -> new Batch(events, last));
     }
 
@@ -375,9 +394,11 @@ final class OutboxTable {
                 : "OFFSET 0 ROWS FETCH NEXT " + BATCH + " ROWS ONLY";
     }
 
-    private static StoredEvent event(String pubsub, Row row) {
-        Map<String, String> metadata = Objects.requireNonNull(
-                JSON.decode(row.text("metadata").getBytes(StandardCharsets.UTF_8), METADATA.type()));
+    /** The metadata tell whether a row is encrypted, because plain data can have any form. */
+    private static StoredEvent event(String pubsub, Row row, Keyring keyring) {
+        byte[] stored = row.text("metadata").getBytes(StandardCharsets.UTF_8);
+        boolean isEncrypted = Ciphertext.withFingerprint(stored) != null;
+        Map<String, String> metadata = Objects.requireNonNull(JSON.decode(keyring.decrypt(stored), METADATA.type()));
         MessageHeaders.Builder trace = MessageHeaders.builder();
         for (String header : List.of("traceparent", "tracestate")) {
             String value = metadata.get(header);
@@ -391,7 +412,7 @@ final class OutboxTable {
                 new PublishRequest(
                         pubsub,
                         row.text("topic"),
-                        row.bytes("data"),
+                        isEncrypted ? keyring.decrypt(row.bytes("data")) : row.bytes("data"),
                         row.text("content_type"),
                         metadata,
                         trace.build()));
@@ -417,11 +438,19 @@ final class OutboxTable {
     }
 
     private Mono<Void> mark(long id, int rejected, String error) {
-        String text = error.substring(0, Math.min(error.length(), MAX_ERROR_LENGTH));
-        return database.update(
+        return keys.use(keyring -> database.update(
                         "UPDATE " + name + " SET rejected = " + rejected + ", error = :error WHERE id = :id",
-                        Map.of("id", id, "error", text))
+                        Map.of("id", id, "error", storedError(error, keyring))))
                 .then();
+    }
+
+    /** An error can quote the event. Its ciphertext has to fit the same column. */
+    private static String storedError(String error, Keyring keyring) {
+        String text = error.substring(0, Math.min(error.length(), MAX_ERROR_LENGTH));
+        String stored = keyring.encrypt(text);
+        return stored.length() <= MAX_ERROR_LENGTH
+                ? stored
+                : storedError(text.substring(0, text.length() * 2 / 3), keyring);
     }
 
     /** The oldest rejected events and dead letters of a component. */
@@ -432,7 +461,8 @@ final class OutboxTable {
                                 SELECT_UNDELIVERED + from(rejected) + " ORDER BY id " + limit(product),
                                 Map.of("app", app, "pubsub", pubsub, "passed", 0L),
                                 RejectedRows::message)))
-                .concatMapIterable(rows -> rows);
+                .concatMapIterable(rows -> rows)
+                .concatMap(message -> keys.use(keyring -> Mono.just(RejectedRows.readable(message, keyring))));
     }
 
     /** Empty unless the row is a rejected event or a dead letter. */

@@ -1,5 +1,6 @@
 package dev.inlay.spring.outbox;
 
+import dev.inlay.internal.encryption.Keyring;
 import dev.inlay.spring.internal.report.UndeliveredMessages;
 import java.time.Instant;
 import java.util.List;
@@ -34,14 +35,26 @@ record RejectedRows(List<OutboxRelay> relays) implements UndeliveredMessages {
                 row.number("rejected") == 2);
     }
 
+    static Message readable(Message stored, Keyring keys) {
+        return new Message(
+                stored.id(),
+                stored.destination(),
+                stored.topic(),
+                stored.key(),
+                stored.created(),
+                keys.decryptIfPossible(stored.reason()),
+                stored.isDeadLetter());
+    }
+
     @Override
     public Flux<Message> list() {
         // The counts name the destinations, without which the query could not use the index.
-        return Flux.fromIterable(relays).concatMap(relay -> Flux.fromIterable(relay.groups())
-                .filter(OutboxTable.Group::isRejected)
-                .map(OutboxTable.Group::pubsub)
-                .distinct()
-                .concatMap(relay.table()::undelivered));
+        return Flux.fromIterable(relays)
+                .concatMap(relay -> Flux.fromIterable(relay.groups())
+                        .filter(OutboxTable.Group::isRejected)
+                        .map(OutboxTable.Group::pubsub)
+                        .distinct()
+                        .concatMap(relay.table()::undelivered));
     }
 
     @Override

@@ -1,7 +1,9 @@
 package dev.inlay.spring.outbox;
 
+import dev.inlay.internal.encryption.Keyring;
 import dev.inlay.time.BlockingCalls;
 import java.util.function.Supplier;
+import java.util.function.UnaryOperator;
 import reactor.core.publisher.Mono;
 
 /** Calls that the outbox makes beside the caller's transaction, without disturbing that transaction. */
@@ -24,5 +26,10 @@ final class SideCalls {
      */
     static <T> Mono<T> onCallerThread(Mono<T> call, String what) {
         return Mono.fromCallable(() -> BlockingCalls.await(call, what + " in a JDBC transaction", "R2DBC"));
+    }
+
+    /** Waits for the encryption keys where a transaction of this database can go on. */
+    static UnaryOperator<Mono<Keyring>> awaitingKeys(SqlDatabase database) {
+        return read -> database instanceof JdbcDatabase ? onCallerThread(read, "a read of the encryption key") : read;
     }
 }

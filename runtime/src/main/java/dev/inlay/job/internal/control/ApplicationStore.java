@@ -1,5 +1,6 @@
 package dev.inlay.job.internal.control;
 
+import dev.inlay.internal.encryption.Keyring;
 import dev.inlay.job.internal.store.DocumentStore;
 import dev.inlay.job.internal.store.JobListing;
 import dev.inlay.job.internal.store.JobStore;
@@ -17,6 +18,7 @@ import reactor.core.publisher.Mono;
  * @param keyOf gives the key of a job by its name
  * @param reloadPauses lets the triggers of this process act on a pause without waiting for their poll
  * @param wake the same for a job that has become due
+ * @param keys let a search read encrypted arguments and reasons. The scheduler of the control plane has none
  */
 public record ApplicationStore(
         JobStore jobs,
@@ -24,7 +26,22 @@ public record ApplicationStore(
         UnaryOperator<String> keyOf,
         Mono<Void> reloadPauses,
         Runnable wake,
-        TimeSource time) {
+        TimeSource time,
+        Keyring keys) {
+
+    public ApplicationStore(
+            JobStore jobs,
+            String target,
+            UnaryOperator<String> keyOf,
+            Mono<Void> reloadPauses,
+            Runnable wake,
+            TimeSource time) {
+        this(jobs, target, keyOf, reloadPauses, wake, time, Keyring.NONE);
+    }
+
+    ApplicationStore with(Keyring others) {
+        return new ApplicationStore(jobs, target, keyOf, reloadPauses, wake, time, others);
+    }
 
     private static final int MAX_NAME = 512;
 

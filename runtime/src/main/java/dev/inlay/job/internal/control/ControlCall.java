@@ -1,5 +1,6 @@
 package dev.inlay.job.internal.control;
 
+import dev.inlay.internal.encryption.Keyring;
 import dev.inlay.job.JobMethodStatus;
 import dev.inlay.job.JobRun;
 import dev.inlay.job.JobStatus;
@@ -7,6 +8,7 @@ import dev.inlay.job.TaskCount;
 import dev.inlay.job.TaskPage;
 import dev.inlay.job.internal.store.RetentionRules;
 import java.util.List;
+import java.util.Set;
 import java.util.function.BiFunction;
 import reactor.core.publisher.Mono;
 
@@ -69,11 +71,18 @@ public record ControlCall<Q, A>(
             new ControlCall<>("KeyBacklogs", KeyBacklogs.Query.class, KeyBacklogs.class, KeyBacklogs::read);
     public static final ControlCall<LabelIndex.Entry[], Boolean> INDEX_LABELS =
             new ControlCall<>("IndexLabels", LabelIndex.Entry[].class, Boolean.class, LabelIndex::add);
-    public static final ControlCall<RetentionRules, Boolean> SET_RETENTION =
-            new ControlCall<>("SetRetention", RetentionRules.class, Boolean.class, (store, rules) -> store.jobs()
+    public static final ControlCall<RetentionRules, Boolean> SET_RETENTION = new ControlCall<>(
+            "SetRetention",
+            RetentionRules.class,
+            Boolean.class,
+            (store, rules) -> store.jobs()
                     .failedTriggers()
                     .retain(store.failedPrefix(), rules)
                     .thenReturn(true));
+
+    /** The calls whose requests or replies can have the arguments, exceptions or logs of jobs. */
+    public static final Set<ControlCall<?, ?>> WITH_TEXTS =
+            Set.of(REPORT, STATUS, METHOD_STATUS, RUNS, RUNNING, SUMMARY, SEARCH_TASKS, COUNT_TASKS);
 
     public static final List<ControlCall<?, ?>> ALL = List.of(
             PAUSE,
@@ -104,7 +113,9 @@ public record ControlCall<Q, A>(
             POSITION,
             RETIRE);
 
+    /** A caller in the same process has its {@link Keyring} in the context. */
     public Mono<A> execute(ApplicationStore store, Q request) {
-        return Mono.defer(() -> operation.apply(store, request));
+        return Mono.deferContextual(caller -> operation.apply(
+                store.with(caller.<Keyring>getOrEmpty(Keyring.class).orElse(Keyring.NONE)), request));
     }
 }

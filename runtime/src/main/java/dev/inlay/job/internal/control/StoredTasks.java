@@ -230,7 +230,7 @@ final class StoredTasks {
 
     private Mono<FoundTask> followed(String triggerId, TaskText text) {
         JobRun run = Objects.requireNonNull(running.get(triggerId));
-        TaskInfo task = filter.describe(run, text, TaskState.RUNNING);
+        TaskInfo task = filter.describe(run, text.mapArguments(store.keys()::decryptIfPossible), TaskState.RUNNING);
         return !matcher.test(task)
                 ? Mono.empty()
                 : store.find(run.job())
@@ -302,7 +302,7 @@ final class StoredTasks {
     private TaskInfo describe(JobListing.Listed job, TaskState state, Instant time, @Nullable String runId) {
         Trigger trigger = job.trigger();
         JobKey key = trigger.jobKey();
-        TaskText text = TaskText.of(trigger.name(), job.data(), filter.withArguments());
+        TaskText text = TaskText.of(trigger.name(), job.data(), filter.withArguments(), store.keys());
         FailureReport report = FailedJobs.reportOf(trigger);
         return new TaskInfo(
                 trigger.name(),
@@ -315,7 +315,10 @@ final class StoredTasks {
                 text.arguments(),
                 runId,
                 state == TaskState.FAILED
-                        ? new TaskInfo.Failure(FailedJobs.idOf(trigger.key()), report.reason(), report.stackTrace())
+                        ? new TaskInfo.Failure(
+                                FailedJobs.idOf(trigger.key()),
+                                store.keys().decryptIfPossible(report.reason()),
+                                store.keys().decryptIfPossible(report.stackTrace()))
                         : null);
     }
 

@@ -73,7 +73,7 @@ record SucceededTasks(ApplicationStore store, TaskFilter filter) {
 
     /** Spares a search from parsing each line. */
     private Predicate<String> mayMatch(String method) {
-        if (method.toLowerCase(Locale.ROOT).contains(filter.part())) {
+        if (!store.keys().isEmpty() || method.toLowerCase(Locale.ROOT).contains(filter.part())) {
             return lines -> true;
         }
         String quoted = SchedulerDocuments.encode(filter.part());
@@ -83,7 +83,8 @@ record SucceededTasks(ApplicationStore store, TaskFilter filter) {
     }
 
     private TaskInfo describe(RunHistory.Success run, String method) {
-        TaskText text = Objects.requireNonNullElse(run.task(), TaskText.NONE);
+        TaskText text =
+                Objects.requireNonNullElse(run.task(), TaskText.NONE).mapArguments(store.keys()::decryptIfPossible);
         return new TaskInfo(
                 run.job(),
                 method,

@@ -3,11 +3,14 @@ package dev.inlay.job.internal.control;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import dev.inlay.app.JobMessages;
 import dev.inlay.codec.JsonText;
+import dev.inlay.internal.encryption.Ciphertext;
+import dev.inlay.internal.encryption.Keyring;
 import dev.inlay.job.internal.store.ListedData;
 import dev.inlay.job.internal.store.TypeEntries;
 import dev.inlay.job.internal.trigger.TaskNames;
 import dev.inlay.scheduler.JobData;
 import java.nio.charset.StandardCharsets;
+import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -39,8 +42,16 @@ public record TaskText(
                 : line.substring(0, line.offsetByCodePoints(0, MAX_LENGTH));
     }
 
-    static TaskText of(String job, ListedData data, boolean withArguments) {
-        byte[] body = withArguments ? JobMessages.body(data.data()) : new byte[0];
+    /** Without the key, the arguments of a task stay encrypted, for the application to decrypt. */
+    static TaskText of(String job, ListedData data, boolean withArguments, Keyring keys) {
+        byte[] value = withArguments ? keys.decryptIfPossible(data.data().value()) : new byte[0];
+        if (Ciphertext.withFingerprint(value) != null) {
+            return of(
+                    job,
+                    data.type(),
+                    job.startsWith(TaskNames.PREFIX) ? new String(value, StandardCharsets.US_ASCII) : null);
+        }
+        byte[] body = JobMessages.body(new JobData(data.data().type(), value));
         return of(
                 job,
                 data.type(),
@@ -52,7 +63,8 @@ public record TaskText(
         if (!job.startsWith(TaskNames.PREFIX)) {
             return null;
         }
-        TaskText text = of(job, ListedData.of(data), withArguments && data.value().length <= MAX_KEPT_ARGUMENTS);
+        TaskText text =
+                of(job, ListedData.of(data), withArguments && data.value().length <= MAX_KEPT_ARGUMENTS, Keyring.NONE);
         return text.equals(NONE) ? null : text;
     }
 
@@ -63,6 +75,10 @@ public record TaskText(
     private static TaskText of(String job, String dataType, @Nullable String arguments) {
         String key = TypeEntries.find(dataType, KEY);
         return new TaskText(key == null ? TaskNames.keyOf(job) : key, TypeEntries.find(dataType, LABEL), arguments);
+    }
+
+    public TaskText mapArguments(UnaryOperator<String> change) {
+        return arguments == null ? this : new TaskText(key, label, change.apply(arguments));
     }
 
     boolean hasKeyOrLabel() {

@@ -16,6 +16,7 @@ import dev.inlay.protocol.internal.scheduler.JobMetadata;
 import dev.inlay.time.TimeSource;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.Objects;
 import reactor.core.publisher.Mono;
 
 /** Records what follows a trigger: its retry, the next due time, a failed trigger, or a park. Belongs to the {@link LoopThread}. */
@@ -99,7 +100,8 @@ final class TriggerResults {
     }
 
     private Mono<Void> recordFailure(Trigger trigger, TriggerRule.Step step, Outcome outcome, Instant now) {
-        String report = new FailureReport(outcome.reason(), outcome.stackTrace()).text();
+        String report = Objects.requireNonNullElse(
+                outcome.encryptedReport(), new FailureReport(outcome.reason(), outcome.stackTrace()).text());
         Outcome.FailedTask task = outcome.task();
         Mono<Boolean> inOwnRow = step.isUsedUp()
                 ? store.fail(trigger, step.next(), now, report)

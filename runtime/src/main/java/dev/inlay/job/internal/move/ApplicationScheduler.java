@@ -1,6 +1,7 @@
 package dev.inlay.job.internal.move;
 
 import dev.inlay.error.ErrorMessages;
+import dev.inlay.job.internal.TaskTable;
 import dev.inlay.job.internal.control.ControlCall;
 import dev.inlay.job.internal.control.JobControl;
 import dev.inlay.scheduler.FailedTriggers;
@@ -58,13 +59,17 @@ public final class ApplicationScheduler implements JobScheduler {
     }
 
     /** For jobs that were stored without {@link #schedule}. A later scheduler takes them over only if their use is recorded. */
-    public void noteUse() {
+    private void noteUse() {
         afterMove().then(afterRecord()).subscribe();
     }
 
     @Override
     public <T> @Nullable T extension(Class<T> type) {
         T found = delegate.extension(type);
+        if (type == TaskTable.class && found instanceof TaskTable table) {
+            return type.cast(table.inserting(
+                    (caller, tasks) -> table.insert(caller, tasks).doOnNext(_ -> noteUse())));
+        }
         if (!(found instanceof JobControl control)) {
             return found;
         }

@@ -1,9 +1,11 @@
 package dev.inlay.job.internal.run;
 
+import dev.inlay.internal.encryption.Keyring;
 import dev.inlay.job.internal.store.SchedulerDocuments;
 import dev.inlay.job.internal.store.TypeEntries;
 import dev.inlay.scheduler.JobData;
 import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
@@ -19,6 +21,8 @@ public final class DataTypes {
 
     /** What the names of the entries begin with that describe the task, and so are no part of the context. */
     private static final String OWN = "inlay.";
+
+    private static final String ENCRYPTED = OWN + "encrypted";
 
     private DataTypes() {}
 
@@ -65,6 +69,30 @@ public final class DataTypes {
     /** The type of plain bytes if there is no context. */
     public static String withContext(Map<String, String> context) {
         return context.isEmpty() ? "" : WITH_CONTEXT + SchedulerDocuments.encode(context);
+    }
+
+    /** Replaces the context by one entry with its ciphertext. The other entries stay, because the scheduler reads them. */
+    public static String withEncryptedContext(String type, Keyring keys) {
+        Map<String, String> context = keys.encrypts() ? contextOf(type) : Map.of();
+        if (context.isEmpty()) {
+            return type;
+        }
+        Map<Object, Object> entries = new LinkedHashMap<>(entries(type));
+        entries.keySet().removeAll(context.keySet());
+        entries.put(ENCRYPTED, keys.encrypt(SchedulerDocuments.encode(context)));
+        return WITH_CONTEXT + SchedulerDocuments.encode(entries);
+    }
+
+    /** Reverses {@link #withEncryptedContext}. */
+    public static String withPlainContext(String type, Keyring keys) {
+        String encrypted = entryOf(type, ENCRYPTED);
+        if (encrypted == null) {
+            return type;
+        }
+        Map<Object, Object> entries = new LinkedHashMap<>(entries(type));
+        entries.remove(ENCRYPTED);
+        entries.putAll(entries(WITH_CONTEXT + keys.decrypt(encrypted)));
+        return WITH_CONTEXT + SchedulerDocuments.encode(entries);
     }
 
     /** The data as the APIs and the routes of an application show them. */

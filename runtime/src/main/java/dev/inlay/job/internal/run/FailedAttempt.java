@@ -55,13 +55,13 @@ record FailedAttempt(ActiveRun run, byte[] arguments, Throwable failure, JobPoli
                 : registry.control(
                                 ControlCall.FOLLOWER,
                                 Follower.Query.of(
-                                        run.name(), trigger, run.job().data().value()))
+                                        run.name(), trigger, run.job().stored().value()))
                         .timeout(LOOKUP_TIMEOUT, time.uncontrolled().scheduler())
                         .onErrorReturn(Follower.NONE);
     }
 
     private Outcome outcome(Outcome.@Nullable RetryDecision retry, Follower follower, boolean isDisplaced) {
-        JobData data = run.job().data();
+        JobData data = run.job().stored();
         boolean mayBeDisplaced = follower == Follower.NONE && run.canBeFollowed();
         Outcome.FailedTask task = isDisplaced || mayBeDisplaced ? new Outcome.FailedTask(data, isDisplaced) : null;
         boolean mayBeLast = retry == null || isLast(retry) || task != null;

@@ -55,6 +55,12 @@ public final class ExtraFields {
     private static final int TASK_VALUE = 1022;
     private static final int TASK_FOLLOWED = 1023;
 
+    /** Takes the place of the reason and the stack trace, so that a scheduler that does not know it stores neither. */
+    private static final int ENCRYPTED_REPORT = 1024;
+
+    /** Above the size of the longest reason and stack trace in base64. */
+    private static final int MAX_ENCRYPTED_REPORT = 40_000;
+
     /** Larger data go back to the scheduler only for a known follower. A result that is too large would repeat the attempt forever. */
     private static final int MAX_PRECAUTION_BYTES = 1 << 20;
 
@@ -76,7 +82,10 @@ public final class ExtraFields {
         if (outcome.isDelivered()) {
             return result.setStatus(WatchJobsRequestResultStatus.SUCCESS).build();
         }
-        UnknownFieldSet.Builder fields = reason(outcome.reason()).toBuilder();
+        String encrypted = outcome.encryptedReport();
+        UnknownFieldSet.Builder fields = encrypted == null
+                ? reason(outcome.reason()).toBuilder()
+                : UnknownFieldSet.newBuilder().addField(ENCRYPTED_REPORT, text(encrypted));
         if (!outcome.isAttempt()) {
             fields.addField(UNDELIVERED, TRUE);
         }
@@ -86,7 +95,7 @@ public final class ExtraFields {
         if (outcome.kind() == Outcome.Kind.RETURNED) {
             fields.addField(RETURNED, TRUE);
         }
-        if (!outcome.stackTrace().isEmpty()) {
+        if (encrypted == null && !outcome.stackTrace().isEmpty()) {
             fields.addField(STACK_TRACE, text(outcome.stackTrace()));
         }
         Outcome.FailedTask task = outcome.task();
@@ -117,6 +126,14 @@ public final class ExtraFields {
     }
 
     public static Outcome outcome(WatchJobsRequestResult result) {
+        Outcome outcome = plainOutcome(result);
+        String encrypted = textOf(result, ENCRYPTED_REPORT);
+        return encrypted.isEmpty() || encrypted.length() > MAX_ENCRYPTED_REPORT
+                ? outcome
+                : outcome.withEncryptedReport(encrypted);
+    }
+
+    private static Outcome plainOutcome(WatchJobsRequestResult result) {
         if (result.getStatus() == WatchJobsRequestResultStatus.SUCCESS) {
             return result.getUnknownFields().hasField(NOT_FOUND) ? Outcome.NOT_FOUND : Outcome.SUCCEEDED;
         }

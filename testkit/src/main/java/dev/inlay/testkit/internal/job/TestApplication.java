@@ -10,6 +10,7 @@ import dev.inlay.internal.call.MethodInvoker;
 import dev.inlay.internal.call.SupervisedRun;
 import dev.inlay.internal.concurrent.Limiter;
 import dev.inlay.internal.concurrent.QueueLimit;
+import dev.inlay.internal.encryption.KeySource;
 import dev.inlay.job.JobBlock;
 import dev.inlay.job.JobContext;
 import dev.inlay.job.internal.run.JobDefinition;
@@ -63,7 +64,8 @@ final class TestApplication {
                                 null,
                                 scheduler,
                                 null,
-                                0),
+                                0,
+                                KeySource.NONE),
                         NoSettings.INSTANCE);
     }
 

@@ -21,6 +21,7 @@ import dev.inlay.component.ComponentHandle;
 import dev.inlay.component.ComponentRegistry;
 import dev.inlay.component.ResourceValueResolver;
 import dev.inlay.health.Readiness;
+import dev.inlay.internal.encryption.KeySource;
 import dev.inlay.job.JobSchedulers;
 import dev.inlay.metadata.MetadataClient;
 import dev.inlay.metadata.RuntimeMetadata;
@@ -187,7 +188,8 @@ final class EmbeddedTarget implements ApiTarget {
                                 new RemoteActors(app, transport, JSON, setup.options.maxBodySize()),
                                 () -> new PeerAddress(host.address(), 0),
                                 new Readiness()),
-                        setup.options.maxBodySize()));
+                        setup.options.maxBodySize(),
+                        KeySource.NONE));
         GrpcProxy proxy = new GrpcProxy(app, () -> channel, transport, resolution, ResiliencyPolicies.none(), TIME);
         internal = new PeerServer(
                 app,

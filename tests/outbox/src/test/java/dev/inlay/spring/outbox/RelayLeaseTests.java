@@ -2,6 +2,7 @@ package dev.inlay.spring.outbox;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.inlay.internal.encryption.KeySource;
 import dev.inlay.time.TimeSource;
 import java.time.Duration;
 import java.util.UUID;
@@ -29,7 +30,15 @@ class RelayLeaseTests {
         RelayLease lease = new RelayLease(
                 database,
                 new OutboxSettings(
-                        "shop", "inlay_outbox", any -> true, LIMIT, any -> false, () -> true, isStandalone, count),
+                        "shop",
+                        "inlay_outbox",
+                        any -> true,
+                        LIMIT,
+                        any -> false,
+                        () -> true,
+                        isStandalone,
+                        count,
+                        KeySource.NONE),
                 TimeSource.of(clock));
         lease.renew().block(LIMIT);
         return lease;

@@ -1,0 +1,32 @@
+package dev.inlay.spring.autoconfigure;
+
+import dev.inlay.internal.encryption.AesKey;
+import dev.inlay.internal.encryption.Keyring;
+import dev.inlay.spring.EncryptionProperties;
+
+/** Reads the keys in the properties. */
+final class ApplicationKeys {
+
+    private ApplicationKeys() {}
+
+    static Keyring of(EncryptionProperties properties) {
+        String key = properties.key();
+        return Keyring.of(
+                key == null ? null : read("key", key),
+                properties.otherKeys().stream()
+                        .map(other -> read("other-keys", other))
+                        .toList());
+    }
+
+    /** Spring's exception for an invalid property would print the value. An empty key is refused, because nothing would be encrypted. */
+    private static AesKey read(String property, String text) {
+        if (AesKey.isKey(text)) {
+            return AesKey.of(text);
+        }
+        String problem = text.isBlank()
+                ? "is empty"
+                : text.startsWith("${") ? "refers to a variable that is not set" : "has no valid key";
+        throw new IllegalStateException("inlay.encryption." + property + " " + problem
+                + " (expected: 64 hexadecimal digits, as from openssl rand -hex 32; in YAML, put the key in quotes)");
+    }
+}

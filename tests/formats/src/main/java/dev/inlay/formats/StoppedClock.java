@@ -1,6 +1,8 @@
 package dev.inlay.formats;
 
 import dev.inlay.time.TimeSource;
+import java.time.Clock;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.concurrent.TimeUnit;
 import reactor.core.Disposable;
@@ -19,6 +21,12 @@ public final class StoppedClock implements Scheduler {
 
     public static TimeSource at(String time) {
         return TimeSource.of(new StoppedClock(Instant.parse(time)));
+    }
+
+    /** For an application, whose clock must run: a job is postponed for a moment while the writer seems to be running it. */
+    public static TimeSource runningFrom(String time) {
+        Clock running = Clock.offset(Clock.systemUTC(), Duration.between(Instant.now(), Instant.parse(time)));
+        return at(time).withClock(running::instant);
     }
 
     @Override

@@ -1,9 +1,9 @@
 package dev.inlay.job.internal.encryption;
 
+import dev.inlay.error.ErrorMessages;
 import dev.inlay.internal.encryption.KeySource;
 import dev.inlay.internal.encryption.Keyring;
 import dev.inlay.internal.encryption.UndecryptableException;
-import dev.inlay.error.ErrorMessages;
 import dev.inlay.internal.schedule.Outcome;
 import dev.inlay.internal.schedule.OutcomeException;
 import dev.inlay.internal.schedule.UndeliveredException;

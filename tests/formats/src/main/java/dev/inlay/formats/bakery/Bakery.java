@@ -3,9 +3,6 @@ package dev.inlay.formats.bakery;
 import dev.inlay.formats.StoppedClock;
 import dev.inlay.spring.InlayRuntimeCustomizer;
 import java.nio.file.Path;
-import java.time.Clock;
-import java.time.Duration;
-import java.time.Instant;
 import java.util.List;
 import java.util.stream.Stream;
 import org.springframework.boot.SpringBootConfiguration;
@@ -27,10 +24,7 @@ import org.springframework.context.annotation.Import;
 class Bakery {
 
     static ConfigurableApplicationContext start(Path home, String time, List<String> stores, Class<?>... moreBeans) {
-        // The clock must run, because a job is postponed for a moment while the writer seems to be running it.
-        Clock running = Clock.offset(Clock.systemUTC(), Duration.between(Instant.now(), Instant.parse(time)));
-        InlayRuntimeCustomizer clock =
-                runtime -> runtime.time(StoppedClock.at(time).withClock(running::instant));
+        InlayRuntimeCustomizer clock = runtime -> runtime.time(StoppedClock.runningFrom(time));
         Stream<String> common = Stream.of(
                 "--spring.application.name=shop",
                 "--spring.main.banner-mode=off",

@@ -1,0 +1,4 @@
+@NullUnmarked
+package com.example.clinic;
+
+import org.jspecify.annotations.NullUnmarked;

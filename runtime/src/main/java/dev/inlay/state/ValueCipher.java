@@ -103,7 +103,7 @@ final class ValueCipher {
         if (hasOwnKey(context) && !isMigrating(context)) {
             LOG.info(
                     "State store {} encrypts its values and rejects plain ones. If it has any, {} migrates them (see"
-                            + " docs/encryption.md)",
+                            + " docs/reference/encryption.md)",
                     context.name(),
                     MIGRATE);
         }

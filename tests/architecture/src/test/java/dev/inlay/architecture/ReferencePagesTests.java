@@ -51,8 +51,8 @@ class ReferencePagesTests {
                         `spec.metadata` that each knows. They are those of
                         [Dapr](https://docs.dapr.io/reference/components-reference/).
 
-                        All state stores also know `keyPrefix`, `actorStateStore` and the keys for [encryption](../state.md#encryption), and
-                        all message brokers the fields that [limit topics](../publish-subscribe.md#limit-topics). All lock stores know [`keyPrefix`](../locks.md#stores).
+                        All state stores also know `keyPrefix`, `actorStateStore` and the keys for [encryption](encryption.md#the-key-of-a-store), and
+                        all message brokers [`encryptEvents`](encryption.md#events) and the fields that [limit topics](../publish-subscribe.md#limit-topics). All lock stores know [`keyPrefix`](../locks.md#stores).
                         All bindings know [`direction`, `route` and `deadLetterBinding`](../bindings.md#types).
                         """
                         + factories.stream()

@@ -7,6 +7,10 @@ import static org.assertj.core.api.Assertions.tuple;
 
 import dev.inlay.codec.JsonCodec;
 import dev.inlay.internal.delivery.Backoff;
+import dev.inlay.internal.encryption.AesKey;
+import dev.inlay.internal.encryption.Ciphertext;
+import dev.inlay.internal.encryption.KeySource;
+import dev.inlay.internal.encryption.Keyring;
 import dev.inlay.job.BlockingJobClient;
 import dev.inlay.job.JobClient;
 import dev.inlay.job.JobContext;
@@ -23,6 +27,7 @@ import dev.inlay.job.internal.control.CancelRequest;
 import dev.inlay.job.internal.control.ControlCall;
 import dev.inlay.job.internal.control.KeyBacklogs;
 import dev.inlay.job.internal.delivery.TriggerClaim;
+import dev.inlay.job.internal.encryption.EncryptingScheduler;
 import dev.inlay.job.internal.run.FailureMethod;
 import dev.inlay.job.internal.run.JobDefinition;
 import dev.inlay.job.internal.run.JobPolicy;
@@ -286,6 +291,38 @@ public abstract class TaskKeyContract extends TaskSearchContract {
         assertNoFailureAfterSecondRun(name);
     }
 
+    private void encrypt() {
+        KeySource keys = KeySource.of(Keyring.of(AesKey.of("0f".repeat(32)), List.of()));
+        schedulerOfShop = real -> new EncryptingScheduler(real, keys);
+    }
+
+    @Test
+    void a_scheduler_without_the_key_recognizes_a_duplicate_with_the_same_arguments() {
+        encrypt();
+        aDuplicateWithTheSameArgumentsIsTheRetryOfAFailedAttempt();
+    }
+
+    @Test
+    void a_displaced_task_is_kept_encrypted_with_its_reason() {
+        encrypt();
+        String name = startFailingRun(5);
+        submit("second", NOW.withKey("a").onDuplicate(OnDuplicate.REPLACE));
+
+        gate.tryEmitEmpty();
+        awaitNoTask(name);
+        until(() -> failed().size() == 1);
+
+        assertThat(failed()).singleElement().satisfies(stored -> {
+            assertThat(stored.reason()).matches(Ciphertext.PATTERN);
+            assertThat(stored.data().value()).asString().matches(Ciphertext.PATTERN);
+        });
+        TaskInfo found =
+                tasks.search(TaskQuery.inState(TaskState.FAILED)).tasks().getFirst();
+        assertThat(found.arguments()).isEqualTo("[\"first\"]");
+        assertThat(Objects.requireNonNull(found.failure()).reason()).contains("no paper");
+        assertThat(Objects.requireNonNull(found.failure()).stackTrace()).contains("TaskKeyContract.java");
+    }
+
     @Test
     void aDeletedTaskIsNotKeptThoughItsKeyIsUsedAgain() {
         String name = startFailingRun(5);
@@ -317,12 +354,15 @@ public abstract class TaskKeyContract extends TaskSearchContract {
 
     @Test
     void aDuplicateBetweenTheFailureAndItsRecordDoesNotLoseIt() {
-        schedulerOfShop = real -> beforeFirstTaskOf("gaveUp", real, Mono.defer(() -> Objects.requireNonNull(shop)
-                .client(JobClient.class)
-                .submit(
-                        StringBuilder.class,
-                        call -> call.append("second"),
-                        NOW.withKey("a").onDuplicate(OnDuplicate.REPLACE))));
+        schedulerOfShop = real -> beforeFirstTaskOf(
+                "gaveUp",
+                real,
+                Mono.defer(() -> Objects.requireNonNull(shop)
+                        .client(JobClient.class)
+                        .submit(
+                                StringBuilder.class,
+                                call -> call.append("second"),
+                                NOW.withKey("a").onDuplicate(OnDuplicate.REPLACE))));
         startFailingRun(1);
 
         gate.tryEmitEmpty();

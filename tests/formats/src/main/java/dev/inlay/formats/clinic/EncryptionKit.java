@@ -86,7 +86,7 @@ public abstract class EncryptionKit {
             RunningClinic.eventually(() -> assertThat(log)
                     .contains("Events of topic arrivals in pubsub wait")
                     .containsPattern("take.*cannot be decrypted"));
-            assertThat(keyless.ward().received()).isEmpty();
+            assertThat(keyless.received()).isEmpty();
             assertThat(keyless.tasks(TaskState.FAILED, "")).hasSize(1);
         }
 

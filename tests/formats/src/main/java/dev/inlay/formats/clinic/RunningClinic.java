@@ -30,6 +30,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.stream.Stream;
 import org.slf4j.MDC;
 import org.springframework.boot.WebApplicationType;
@@ -97,8 +98,9 @@ public final class RunningClinic implements AutoCloseable {
         return replicas.getLast().getBean(type);
     }
 
-    Ward ward() {
-        return ward;
+    /** What the methods have got. */
+    public Set<String> received() {
+        return ward.received();
     }
 
     Patient patient() {
@@ -175,6 +177,7 @@ public final class RunningClinic implements AutoCloseable {
         assertThat(workflows.result("ann", String.class))
                 .isEqualTo("secret-of-input discharged secret-of-result secret-of-signal");
         eventually(() -> assertThat(ward.received())
+                .filteredOn(payload -> payload.startsWith("secret-of-"))
                 .map(payload -> payload.replace("secret-of-", ""))
                 .containsExactlyInAnyOrder(
                         "reminder", "task", "context", "failure", "job", "event", "letter", "outbox"));
@@ -223,7 +226,7 @@ public final class RunningClinic implements AutoCloseable {
                 .block(LIMIT));
     }
 
-    static void eventually(Runnable assertion) {
+    public static void eventually(Runnable assertion) {
         await().atMost(LIMIT).pollDelay(Duration.ZERO).pollInSameThread().untilAsserted(assertion::run);
     }
 

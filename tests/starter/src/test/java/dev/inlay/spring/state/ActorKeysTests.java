@@ -37,6 +37,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Base64;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.AfterEach;
@@ -56,6 +57,9 @@ class ActorKeysTests {
     private static final String ITEMS = "shop||Cart||42||items";
     private static final String FENCE = "shop||Cart||42||inlay.activation";
     private static final String KEY = "{name: primaryEncryptionKey, secretKeyRef: {name: key, key: key}}";
+    private static final String REMINDER = "shop||dapr.internal.jobs||actor||Cart||42||expire";
+    private static final JobData NOTE = new JobData("", "\"no sugar\"".getBytes(UTF_8));
+    private static final String FOR_DAPRD = "{name: encryptActorState, value: 'false'}";
     private static final String ENCRYPT = "{name: encryptActorState, value: 'true'}";
     private static final String MIGRATE = "{name: encryptPlainValues, value: 'true'}";
     private static final String CIPHERTEXT = "[A-Za-z0-9+/=]{40,}\\|\\|key";
@@ -173,8 +177,36 @@ class ActorKeysTests {
     }
 
     @Test
+    void the_key_of_the_store_encrypts_state_and_reminders_and_reads_those_that_were_plain() throws IOException {
+        RawActorClient shared = start(KEY, FOR_DAPRD);
+        change(shared, ACTOR, "items", "\"tea\"");
+        remind(shared);
+        assertThat(stored(ITEMS)).isEqualTo("\"tea\"");
+        assertThat(stored(REMINDER)).contains(Base64.getEncoder().encodeToString(NOTE.value()));
+        stop();
+
+        RawActorClient actors = start(KEY);
+        assertThat(read(actors, ACTOR)).isEqualTo("\"tea\"");
+        change(actors, ACTOR, "items", "\"milk\"");
+        remind(actors);
+
+        assertThat(stored(ITEMS)).matches(CIPHERTEXT);
+        assertThat(stored(REMINDER)).doesNotContain(Base64.getEncoder().encodeToString(NOTE.value()));
+        stop();
+        RawActorClient sharedAgain = start(KEY, FOR_DAPRD);
+        assertThat(read(sharedAgain, ACTOR)).isEqualTo("\"milk\"");
+        assertThat(sharedAgain.getReminder(ACTOR, "expire").block(LIMIT).data()).isEqualTo(NOTE);
+    }
+
+    private static void remind(RawActorClient actors) {
+        JobKey reminder = new JobKey(new JobTarget.Actor("Cart", "42"), "expire");
+        actors.createReminder(new Job(reminder, "@every 1h", "1h", null, null, NOTE, null), true)
+                .block(LIMIT);
+    }
+
+    @Test
     void plainStateIsRejectedUntilItIsMigrated() throws IOException {
-        RawActorClient plain = start(KEY);
+        RawActorClient plain = start(KEY, FOR_DAPRD);
         change(plain, ACTOR, "items", "\"tea\"");
         JobKey reminder = new JobKey(new JobTarget.Actor("Cart", "42"), "expire");
         plain.createReminder(new Job(reminder, "@every 1h", "1h", null, null, JobData.NONE, null), true)

@@ -15,12 +15,18 @@ import dev.inlay.codec.TypeRef;
 import dev.inlay.component.Component;
 import dev.inlay.component.ComponentContext;
 import dev.inlay.component.ComponentFactory;
+import dev.inlay.component.ComponentLookup;
 import dev.inlay.component.InvalidManifestException;
 import dev.inlay.component.MetadataField;
 import dev.inlay.component.local.secret.FileSecretStoreFactory;
 import dev.inlay.component.redis.RedisStateStoreFactory;
 import dev.inlay.component.reload.ReloadListener;
 import dev.inlay.component.sqlite.SqliteStateStoreFactory;
+import dev.inlay.internal.encryption.AesKey;
+import dev.inlay.internal.encryption.Keyring;
+import dev.inlay.resiliency.ResiliencyPolicies;
+import dev.inlay.state.ActorStateAccess;
+import dev.inlay.state.ActorStore;
 import dev.inlay.state.BlockingStateClient;
 import dev.inlay.state.Concurrency;
 import dev.inlay.state.Consistency;
@@ -35,6 +41,7 @@ import dev.inlay.state.StoreDelete;
 import dev.inlay.state.StoreGet;
 import dev.inlay.state.StoreSet;
 import dev.inlay.state.StoredValue;
+import dev.inlay.telemetry.Telemetry;
 import dev.inlay.testkit.component.TestManifest;
 import dev.inlay.testkit.internal.Proxies;
 import dev.inlay.testkit.redis.EmbeddedRedis;
@@ -84,6 +91,7 @@ class EncryptionMigrationTests {
     private Map<String, String> connection = Map.of();
     private boolean listsKeys = true;
     private boolean reloads;
+    private Keyring keys = Keyring.NONE;
     private TimeSource time = TimeSource.system();
     private @Nullable StateStore database;
     private @Nullable InlayRuntime runtime;
@@ -132,18 +140,76 @@ class EncryptionMigrationTests {
 
     @ParameterizedTest
     @ValueSource(strings = {"sqlite", "redis"})
-    void actorsJobsOtherApplicationsAndOtherKeysKeepTheirValues(String type, CapturedOutput log) throws IOException {
+    void fencesJobsOtherApplicationsAndOtherKeysKeepTheirValues(String type, CapturedOutput log) throws IOException {
         open(type);
         Map<String, String> untouched = Map.of(
-                "shop||Cart||ann||items", "[1]",
-                "shop||dapr.internal.jobs-index||x", "[]",
-                "shops||order", "2",
-                "SHOP||order", "3",
-                "shop||foreign", "aYCe29iDK69S6PdaZpJ9/wXV1Eh1G/+n50SWTQpw1hOqSw==||unknown");
+                "shop||Cart||ann||inlay.activation",
+                "[1]",
+                "shop||dapr.internal.default.shop.workflow||7||metadata",
+                "0",
+                "shop||dapr.internal.jobs-index||x",
+                "[]",
+                "shops||order",
+                "2",
+                "SHOP||order",
+                "3",
+                "shop||foreign",
+                "aYCe29iDK69S6PdaZpJ9/wXV1Eh1G/+n50SWTQpw1hOqSw==||unknown");
         untouched.forEach(this::put);
         start(store("statestore", KEY, MIGRATE));
         awaitLog(log, FINISHED + ", 0 of them");
         untouched.forEach((key, value) -> assertThat(stored(key)).isEqualTo(value));
+    }
+
+    @Test
+    void the_key_of_the_application_rewrites_older_values_after_the_deployment_until_none_is_left(CapturedOutput log)
+            throws IOException {
+        open("sqlite");
+        VirtualTimeScheduler clock = freezeTime();
+        AesKey former = AesKey.of("01".repeat(16));
+        AesKey current = AesKey.of("02".repeat(32));
+        keys = Keyring.of(current, List.of(former));
+        List<String> older = List.of(
+                "shop||order",
+                "shop||Cart||ann||items",
+                "shop||dapr.internal.default.shop.workflow||7||history-000000");
+        older.forEach(key -> put(key, "1"));
+        put("shop||order", Keyring.of(former, List.of()).encrypt("1"));
+        String store = store("statestore");
+
+        assertThat(start(store).get("order", Integer.class)).contains(1);
+        assertThat(stored("shop||order")).endsWith(former.fingerprint());
+        clock.advanceTimeBy(Duration.ofMinutes(10));
+        awaitLog(log, FINISHED + ", 3 of them");
+        older.forEach(key -> assertThat(stored(key)).endsWith(current.fingerprint()));
+
+        keys = Keyring.of(current, List.of());
+        assertThat(start(store).get("order", Integer.class)).contains(1);
+        clock.advanceTimeBy(Duration.ofMinutes(10));
+        await().atMost(LIMIT)
+                .until(() -> database()
+                                .get(new StoreGet("dapr.internal.encryption||default/shop"))
+                                .block(LIMIT)
+                        != null);
+    }
+
+    @Test
+    void encrypted_metadata_of_a_workflow_become_plain_so_that_its_commits_can_expect_them() throws IOException {
+        open("sqlite");
+        keys = Keyring.of(AesKey.of("02".repeat(32)), List.of());
+        String key = "shop||dapr.internal.default.shop.workflow||7||metadata";
+        put(key, keys.encrypt("counters"));
+        start(store("statestore"));
+        ComponentLookup components = Objects.requireNonNull(runtime).api(mock()).components();
+        ActorStateAccess actors = new ActorStateAccess(
+                new ActorStore(components, "statestore"), components, ResiliencyPolicies.none(), Telemetry.none());
+
+        assertThat(actors.get(List.of(new StoreGet(key), new StoreGet(key + "-other")))
+                        .block(LIMIT))
+                .extractingByKey(key)
+                .extracting(stored -> new String(stored.value().bytes(), UTF_8))
+                .isEqualTo("counters");
+        assertThat(stored(key)).isEqualTo("counters");
     }
 
     @ParameterizedTest
@@ -263,9 +329,10 @@ class EncryptionMigrationTests {
 
         put("shop||late", "2");
         write(store("statestore", KEY));
-        await().atMost(LIMIT).untilAsserted(() -> assertThatExceptionOfType(StateStoreException.class)
-                .isThrownBy(() -> state.get("late", Integer.class))
-                .withMessageContaining("it is not encrypted"));
+        await().atMost(LIMIT)
+                .untilAsserted(() -> assertThatExceptionOfType(StateStoreException.class)
+                        .isThrownBy(() -> state.get("late", Integer.class))
+                        .withMessageContaining("it is not encrypted"));
         assertThat(state.get("order", Integer.class)).contains(1);
     }
 
@@ -383,6 +450,7 @@ class EncryptionMigrationTests {
         InlayRuntimes.Builder builder = InlayRuntimes.builder(
                         RuntimeOptions.of("shop").withHostAddress("127.0.0.1").withResourcesPaths(List.of(manifests)))
                 .factories(List.of(new InterferingFactory(), new FileSecretStoreFactory()))
+                .encryption(keys, false)
                 .time(time);
         InlayRuntime started =
                 (reloads ? builder.hotReload(mock(ReloadListener.class), Duration.ofMillis(100)) : builder).build();

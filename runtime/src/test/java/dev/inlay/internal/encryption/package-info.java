@@ -1,0 +1,4 @@
+@NullMarked
+package dev.inlay.internal.encryption;
+
+import org.jspecify.annotations.NullMarked;

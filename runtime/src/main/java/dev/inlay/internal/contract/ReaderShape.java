@@ -7,6 +7,7 @@ import java.io.IOException;
 import java.math.BigDecimal;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -22,6 +23,8 @@ final class ReaderShape {
 
     private static final Set<String> WHOLE_NUMBERS =
             Set.of("byte", "short", "int", "long", "Byte", "Short", "Integer", "Long", "BigInteger");
+
+    private static final Set<String> OTHER_PLAIN_SCALARS = Set.of("String", "Boolean", "Float", "Double", "BigDecimal");
 
     private static final int DATE_LENGTH = "2031-03-01".length();
 
@@ -139,6 +142,66 @@ final class ReaderShape {
                         .<Shape>map(Shape.Scalar::new)
                         .orElse(Shape.ANY);
         };
+    }
+
+    /**
+     * The first field that has a scalar where the reader has an object or a list, or the reverse. A mapper may accept that, so it only explains a
+     * read that has failed.
+     */
+    @Nullable Difference otherStructure(ValuePath path, List<@Nullable Object> stored) {
+        Shape written = stored.stream()
+                .flatMap(value -> Stream.ofNullable(otherStructureOf(value)))
+                .findFirst()
+                .orElse(null);
+        if (written != null) {
+            return path.steps().isEmpty() ? null : ShapeComparison.retyped(written, shape, path);
+        }
+        Map<ValuePath.Step, ReaderShape> below = new LinkedHashMap<>();
+        if (element != null) {
+            below.put(shape instanceof Shape.ListOf ? ValuePath.Each.ELEMENT : ValuePath.Each.VALUE, element);
+        }
+        parts.forEach((name, part) -> below.put(
+                shape instanceof Shape.Choice choice
+                        ? new ValuePath.Subtype(choice.property(), name)
+                        : new ValuePath.Into(name, name),
+                part));
+        for (Map.Entry<ValuePath.Step, ReaderShape> part : below.entrySet()) {
+            List<@Nullable Object> values = select(ValuePath.ROOT.then(part.getKey()), stored);
+            Difference found = part.getValue().otherStructure(path.then(part.getKey()), values);
+            if (found != null) {
+                return found;
+            }
+        }
+        return null;
+    }
+
+    private @Nullable Shape otherStructureOf(@Nullable Object value) {
+        // Other scalars, such as times, have a form as a list or an object.
+        boolean needsScalar = shape instanceof Shape.Scalar scalar
+                && (isPrimitive || isWholeNumber || OTHER_PLAIN_SCALARS.contains(scalar.type()));
+        // An array of bytes or of characters is a text.
+        boolean needsStructure = shape instanceof Shape.Fields fields
+                ? !fields.converts()
+                : element != null && !(element.isPrimitive && value instanceof String);
+        return switch (value) {
+            case null -> null;
+            case Map<?, ?> _ -> needsScalar ? Shape.Fields.NONE : null;
+            case List<?> _ -> needsScalar ? new Shape.ListOf(Shape.ANY) : null;
+            default -> needsStructure ? scalarOf(value) : null;
+        };
+    }
+
+    /** JSON does not tell the class of a number, so a wrapper is taken to have the former one. */
+    private Shape scalarOf(Object value) {
+        if (value instanceof BigDecimal
+                && shape instanceof Shape.Fields wrapper
+                && wrapper.fields().size() == 1
+                && wrapper.fields().getFirst().shape() instanceof Shape.Scalar wrapped
+                && !wrapped.type().equals("String")) {
+            return wrapped;
+        }
+        return new Shape.Scalar(
+                value instanceof BigDecimal ? "number" : value.getClass().getSimpleName());
     }
 
     /** The type of a value that a mapper converts to the reader's type without a failure, but with a loss; null for any other. */

@@ -66,11 +66,17 @@ final class ShapeComparison {
                 && from.property().equals(to.property())) {
             compareSubtypes(from, to, path);
         } else if (!holds(reader, written)) {
-            boolean isWrapped = reader instanceof Shape.Fields to
-                    && to.fields().size() == 1
-                    && to.fields().getFirst().shape().equals(written);
-            add(Type.RETYPED, path, nameOf(written), List.of(isWrapped ? WRAPPER : nameOf(reader)));
+            Difference retyped = retyped(written, reader, path);
+            add(retyped.type(), path, retyped.name(), retyped.others());
         }
+    }
+
+    static Difference retyped(Shape written, Shape reader, ValuePath path) {
+        boolean isWrapped = reader instanceof Shape.Fields to
+                && to.fields().size() == 1
+                && to.fields().getFirst().shape().equals(written);
+        return new Difference(
+                Type.RETYPED, path, nameOf(written), List.of(isWrapped ? WRAPPER : nameOf(reader)), false);
     }
 
     private void compareFields(Shape.Fields written, Shape.Fields reader, ValuePath path) {

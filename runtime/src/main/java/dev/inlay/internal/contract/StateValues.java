@@ -50,7 +50,22 @@ public final class StateValues {
                 && skippedFields(reader, json) != null) {
             partial.add(reader);
         }
-        return codec.decode(json, type);
+        try {
+            return codec.decode(json, type);
+        } catch (CodecException unreadable) {
+            throw withCure(unreadable, reader, json);
+        }
+    }
+
+    /** A mapper does not know that a field had another type. */
+    private static CodecException withCure(CodecException unreadable, Reader reader, byte[] json) {
+        Difference retyped;
+        try {
+            retyped = reader.known().otherStructure(ValuePath.ROOT, Collections.singletonList(StoredJson.parse(json)));
+        } catch (CodecException notJson) {
+            return unreadable;
+        }
+        return retyped == null ? unreadable : misread(reader, retyped, unreadable);
     }
 
     private Reader reader(Type type) {
@@ -81,10 +96,7 @@ public final class StateValues {
         VersionReading.Misfit misfit = reading.ofKnownFields()
                 .check(List.of(json), _ -> again == null ? unwritten(json, reader.type()) : List.of(again));
         if (misfit != null) {
-            throw refusal(
-                    "it cannot be read as " + own.name() + ", because "
-                            + misfit.difference().problem(),
-                    misfit.difference());
+            throw misread(reader, misfit.difference(), stays());
         }
         List<Difference> fields = reading.newerFields();
         return again == null || NewerFields.firstIn(json, fields, 0) == null
@@ -93,7 +105,8 @@ public final class StateValues {
                     throw refusal(
                             "it is not saved, because " + field.problem()
                                     + " and cannot keep in an element that it has changed or moved",
-                            field);
+                            field,
+                            stays());
                 });
     }
 
@@ -112,10 +125,19 @@ public final class StateValues {
         return null;
     }
 
-    private static CodecException refusal(String problem, Difference difference) {
-        return new CodecException(
-                problem + " (cure: " + difference.cure() + ")",
-                new IllegalStateException("the stored value stays as it is"));
+    private static CodecException misread(Reader reader, Difference difference, Exception cause) {
+        return refusal(
+                "it cannot be read as " + reader.entry().name() + ", because " + difference.problem(),
+                difference,
+                cause);
+    }
+
+    private static CodecException refusal(String problem, Difference difference, Exception cause) {
+        return new CodecException(problem + " (cure: " + difference.cure() + ")", cause);
+    }
+
+    private static Exception stays() {
+        return new IllegalStateException("the stored value stays as it is");
     }
 
     /** Whether the value that this one replaces may have fields which {@link #withSkippedFields} keeps. */

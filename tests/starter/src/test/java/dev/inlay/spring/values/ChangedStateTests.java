@@ -50,11 +50,27 @@ class ChangedStateTests {
             {"id":"a","cents":500,"lines":[]}                                 | @JsonAlias("cents")
             {"id":"a","balance":1,"lines":[{"product_name":"tea","count":1}]} | lines[].product_name
             {"id":"a","balance":19.9,"lines":[]}                              | 'balance' was stored as double
+            {"id":{"number":"a"},"balance":1,"lines":[]}                      | 'id' was stored as object
+            {"id":"a","balance":1,"lines":["tea"]}                            | 'lines[]' was stored as String
             """)
     void stateThatAChangedClassWouldMisreadIsRefused(String stored, String message) {
         state.save("changed", stored.getBytes(StandardCharsets.UTF_8));
 
         assertThatThrownBy(() -> state.get("changed", Order.class)).hasMessageContaining(message);
+    }
+
+    record City(String name) {}
+
+    record Cents(long value) {}
+
+    record Parcel(City city, Cents price) {}
+
+    @ParameterizedTest
+    @ValueSource(strings = {"{\"city\":\"Bonn\"}", "{\"price\":500}"})
+    void theCureForAScalarThatHasBecomeAValueObjectIsJsonValue(String stored) {
+        state.save("parcel", stored.getBytes(StandardCharsets.UTF_8));
+
+        assertThatThrownBy(() -> state.get("parcel", Parcel.class)).hasMessageContaining("@JsonValue");
     }
 
     @Test

@@ -19,8 +19,8 @@ import reactor.core.publisher.Mono;
  * The state of an active actor, and the changes that its current turn makes.
  *
  * <p>A turn is a call that may change something, with all calls of the same actor that are part of it. Invariants: a turn begins and
- * ends with its outermost call, whose end returns the changes of all. If an inner call fails, only its own changes are undone. If an
- * inner call outlives the outermost one, its end returns what it has changed since.
+ * ends with its outermost call, whose end returns the changes of all. If an inner call fails, only its own changes are undone; if it
+ * has made them in place, the turn fails. If an inner call outlives the outermost one, its end returns what it has changed since.
  */
 final class ActorMemory implements HeldValue.TurnState {
 
@@ -32,6 +32,9 @@ final class ActorMemory implements HeldValue.TurnState {
     private final @Nullable DeclaredReminders reminders;
     private volatile @Nullable Call outermost;
     private boolean isSaving;
+
+    /** The key of a value that has the change of a failed inner call of this turn. */
+    private @Nullable String spoiled;
 
     /** @param stored the values of {@link #keys} that exist */
     ActorMemory(
@@ -78,10 +81,10 @@ final class ActorMemory implements HeldValue.TurnState {
      * what is in the store.
      */
     static final class Call {
-        private final @Nullable List<@Nullable Object> values;
+        private final @Nullable List<HeldValue.Snapshot> values;
         private final Wakeups.@Nullable Snapshot wakeups;
 
-        private Call(@Nullable List<@Nullable Object> values, Wakeups.@Nullable Snapshot wakeups) {
+        private Call(@Nullable List<HeldValue.Snapshot> values, Wakeups.@Nullable Snapshot wakeups) {
             this.values = values;
             this.wakeups = wakeups;
         }
@@ -124,9 +127,7 @@ final class ActorMemory implements HeldValue.TurnState {
     /** Begins a call that may change something. */
     synchronized Call begin() {
         if (outermost != null) {
-            List<@Nullable Object> current = new ArrayList<>(values.size());
-            values.forEach(value -> current.add(value.current()));
-            return new Call(current, wakeups.current());
+            return new Call(values.stream().map(HeldValue::current).toList(), wakeups.current());
         }
         Call call = new Call(null, null);
         outermost = call;
@@ -150,6 +151,10 @@ final class ActorMemory implements HeldValue.TurnState {
     private Changes changes(Call call, JsonCodec writer) {
         if (outermost != null && outermost != call) {
             return Changes.NONE;
+        } else if (spoiled != null) {
+            throw new IllegalStateException("nothing is saved, because an inner call of the actor " + key
+                    + " has changed the value '" + spoiled + "' in place and has then failed"
+                    + " (cure: give ActorState.set a changed copy, or change the value after all that can fail)");
         }
         List<StateChange> changes = new ArrayList<>(2);
         boolean hasState = values.isEmpty();
@@ -214,11 +219,13 @@ final class ActorMemory implements HeldValue.TurnState {
      * @return false if the fields of the actor's object may still have them
      */
     synchronized boolean discard(Call call) {
-        List<@Nullable Object> earlier = call.values;
+        List<HeldValue.Snapshot> earlier = call.values;
         if (earlier != null && outermost != null) {
             int i = 0;
             for (HeldValue value : values) {
-                value.restore(earlier.get(i++));
+                if (!value.restore(earlier.get(i++))) {
+                    spoiled = value.key();
+                }
             }
             wakeups.restore(call.wakeups);
             return true;
@@ -229,6 +236,7 @@ final class ActorMemory implements HeldValue.TurnState {
         }
         reminderCalled(null);
         wakeups.restore(null);
+        spoiled = null;
         outermost = null;
         return isUndone;
     }

@@ -174,14 +174,35 @@ final class HeldValue implements ActorState<Object> {
         return object == value && type.type().equals(declared);
     }
 
+    /** @param json null if there is no value, or if it cannot be written in the middle of the turn */
+    @SuppressWarnings("ArrayRecordComponent") // It is never compared.
+    record Snapshot(@Nullable Object value, byte @Nullable [] json) {}
+
     /** The value, for {@link #restore}. */
-    @Nullable Object current() {
-        return value;
+    Snapshot current() {
+        return new Snapshot(value, jsonOrNull());
     }
 
-    /** Goes back to an earlier value of the same turn. */
-    void restore(@Nullable Object earlier) {
-        value = earlier;
-        isDeleted &= earlier == null;
+    /**
+     * Goes back to an earlier value of the same turn.
+     *
+     * @return false if that object has been changed in place. A copy would not help, because the outer call may still use the object
+     */
+    boolean restore(Snapshot earlier) {
+        value = earlier.value();
+        isDeleted &= value == null;
+        return Arrays.equals(earlier.json(), jsonOrNull());
+    }
+
+    private byte @Nullable [] jsonOrNull() {
+        try {
+            return value == null ? null : type.write(value, codec);
+        } catch (RuntimeException unwritable) {
+            return null;
+        }
+    }
+
+    String key() {
+        return type.key();
     }
 }

@@ -35,6 +35,8 @@ final class ReaderShape {
     private final boolean isWholeNumber;
     private final boolean isPrimitive;
     private final boolean isDate;
+    private final boolean isCutOff;
+    private final boolean isComplete;
 
     /** By the names and aliases of fields, or by the names of subtypes. */
     private final Map<String, ReaderShape> parts = new HashMap<>();
@@ -45,8 +47,10 @@ final class ReaderShape {
     /** The names that are ignored on purpose, and those that the reader has been seen to write, as that of a computed property. */
     private final Set<String> harmless = ConcurrentHashMap.newKeySet();
 
+    @SuppressWarnings("ReferenceEquality") // That is how the mark is recognised.
     ReaderShape(Shape shape) {
         this.shape = shape;
+        this.isCutOff = shape == Shapes.CUT_OFF;
         this.isWholeNumber = shape instanceof Shape.Scalar scalar && WHOLE_NUMBERS.contains(scalar.type());
         this.isPrimitive = shape instanceof Shape.Scalar scalar
                 && Character.isLowerCase(scalar.type().charAt(0));
@@ -71,11 +75,20 @@ final class ReaderShape {
                 parts.put(name, part);
             });
         }
+        this.isComplete = !isCutOff
+                && (element == null || element.isComplete)
+                && parts.values().stream().allMatch(ReaderShape::isComplete);
+    }
+
+    /** Whether the shape describes its type down to any depth. */
+    boolean isComplete() {
+        return isComplete;
     }
 
     /** Whether a reader can skip or round anything. */
     boolean canLose() {
-        return isWholeNumber
+        return isCutOff
+                || isWholeNumber
                 || isPrimitive
                 || isDate
                 || shape instanceof Shape.Constants
@@ -87,7 +100,9 @@ final class ReaderShape {
     /** Whether the value at the parser's token certainly has nothing that the reader skips or rounds. Builds no tree. */
     boolean covers(JsonParser json) throws IOException {
         JsonToken token = json.currentToken();
-        if (token == JsonToken.START_ARRAY && element != null) {
+        if (isCutOff) {
+            return token == JsonToken.VALUE_NULL;
+        } else if (token == JsonToken.START_ARRAY && element != null) {
             while (json.nextToken() != JsonToken.END_ARRAY) {
                 if (!element.covers(json)) {
                     return false;

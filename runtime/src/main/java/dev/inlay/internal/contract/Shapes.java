@@ -18,6 +18,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -31,6 +32,9 @@ final class Shapes {
 
     private static final int MAX_DEPTH = 12;
 
+    /** Equal to {@link Shape#ANY}, and told from it by identity: the type has a shape here, but a limit was reached. */
+    static final Shape CUT_OFF = new Shape.Any();
+
     private final JsonCodec codec;
     private final Map<Type, TypeOutline> outlines = new ConcurrentHashMap<>();
     private final Map<Class<?>, Shape> enums = new ConcurrentHashMap<>();
@@ -40,8 +44,12 @@ final class Shapes {
     }
 
     Shape of(Type type) {
+        return of(type, Shape.ANY);
+    }
+
+    private Shape of(Type type, Shape cutOff) {
         for (int depth = MAX_DEPTH; ; depth--) {
-            Walk walk = new Walk();
+            Walk walk = new Walk(cutOff, false);
             Shape shape = walk.of(type, depth);
             if (walk.nodes <= MAX_NODES || depth == 1) {
                 return shape;
@@ -49,12 +57,23 @@ final class Shapes {
         }
     }
 
-    /** Repeats a type that contains itself down to the greatest depth, unless the shape gets too large. */
+    /** Repeats a type that contains itself down to the greatest depth, unless the shape gets too large. Has {@link #CUT_OFF} where it ends early. */
     Shape unrolled(Type type) {
-        Walk walk = new Walk();
-        walk.unrolls = true;
+        Walk walk = new Walk(CUT_OFF, true);
         Shape shape = walk.of(type, MAX_DEPTH);
-        return walk.nodes <= MAX_NODES ? shape : of(type);
+        return walk.nodes <= MAX_NODES ? shape : of(type, CUT_OFF);
+    }
+
+    /** Has no limit, but only the parts that these values have. So it is as deep as they are. */
+    Shape along(Type type, List<@Nullable Object> values) {
+        if (values.isEmpty()) {
+            return Shape.ANY;
+        }
+        return of(outlines.computeIfAbsent(type, this::outline), (part, places) -> {
+            List<@Nullable Object> below = new ArrayList<>();
+            places.forEach(place -> values.forEach(value -> below.addAll(place.select(value))));
+            return along(part, below);
+        });
     }
 
     static List<String> aliasesOf(AnnotatedElement element) {
@@ -65,47 +84,71 @@ final class Shapes {
     private final class Walk {
 
         private final Set<TypeOutline> enclosing = new HashSet<>();
-        private boolean unrolls;
+        private final Shape cutOff;
+        private final boolean unrolls;
         private int nodes;
+
+        Walk(Shape cutOff, boolean unrolls) {
+            this.cutOff = cutOff;
+            this.unrolls = unrolls;
+        }
 
         Shape of(Type type, int depth) {
             TypeOutline outline = outlines.computeIfAbsent(type, Shapes.this::outline);
             if (++nodes > MAX_NODES || depth < 0 || (!enclosing.add(outline) && !unrolls)) {
-                return Shape.ANY;
+                return cutOff;
             }
-            Shape shape = of(outline, depth - 1);
+            Shape shape = Shapes.this.of(outline, (part, _) -> of(part, depth - 1));
             enclosing.remove(outline);
             return shape;
         }
+    }
 
-        private Shape of(TypeOutline outline, int depth) {
-            return switch (outline) {
-                case TypeOutline.Reference reference -> of(reference.content(), depth);
-                case TypeOutline.Elements list -> new Shape.ListOf(of(list.element(), depth));
-                case TypeOutline.Entries map -> new Shape.MapOf(of(map.key(), depth), of(map.value(), depth));
-                case TypeOutline.Bean bean -> fields(bean, depth);
-                case TypeOutline.Subtypes choice -> {
-                    Map<String, Shape> subtypes = new TreeMap<>();
-                    choice.byName().forEach((name, subtype) -> subtypes.put(name, of(subtype, depth)));
-                    yield subtypes.isEmpty() ? Shape.ANY : new Shape.Choice(choice.property(), subtypes);
-                }
-                case TypeOutline.Leaf leaf -> leaf(leaf.type());
-            };
-        }
+    /** The shape of a type within another. */
+    private interface Parts {
 
-        private Shape fields(TypeOutline.Bean bean, int depth) {
-            List<Shape.Field> fields = new ArrayList<>();
-            for (TypeOutline.Property property : bean.properties()) {
-                fields.add(new Shape.Field(
-                        property.name(),
-                        property.aliases().stream().sorted().toList(),
-                        of(property.type(), depth),
-                        property.isRequired()));
+        /** @param places where its values are, from the enclosing value */
+        Shape of(Type type, List<ValuePath> places);
+    }
+
+    private Shape of(TypeOutline outline, Parts parts) {
+        return switch (outline) {
+            case TypeOutline.Reference reference -> parts.of(reference.content(), List.of(ValuePath.ROOT));
+            case TypeOutline.Elements list -> new Shape.ListOf(parts.of(list.element(), at(ValuePath.Each.ELEMENT)));
+            case TypeOutline.Entries map ->
+                new Shape.MapOf(
+                        parts.of(map.key(), at(ValuePath.Each.KEY)), parts.of(map.value(), at(ValuePath.Each.VALUE)));
+            case TypeOutline.Bean bean -> fields(bean, parts);
+            case TypeOutline.Subtypes choice -> {
+                Map<String, Shape> subtypes = new TreeMap<>();
+                choice.byName()
+                        .forEach((name, subtype) -> subtypes.put(
+                                name, parts.of(subtype, at(new ValuePath.Subtype(choice.property(), name)))));
+                yield subtypes.isEmpty() ? Shape.ANY : new Shape.Choice(choice.property(), subtypes);
             }
-            fields.sort(Comparator.comparing(Shape.Field::name));
-            return new Shape.Fields(
-                    List.copyOf(fields), Set.copyOf(bean.ignored()), bean.rejectsUnknown(), bean.converts());
+            case TypeOutline.Leaf leaf -> leaf(leaf.type());
+        };
+    }
+
+    private static List<ValuePath> at(ValuePath.Step step) {
+        return List.of(ValuePath.ROOT.then(step));
+    }
+
+    private static Shape fields(TypeOutline.Bean bean, Parts parts) {
+        List<Shape.Field> fields = new ArrayList<>();
+        for (TypeOutline.Property property : bean.properties()) {
+            List<ValuePath> places = new ArrayList<>();
+            places.add(ValuePath.ROOT.then(property.name()));
+            property.aliases().forEach(alias -> places.add(ValuePath.ROOT.then(alias)));
+            fields.add(new Shape.Field(
+                    property.name(),
+                    property.aliases().stream().sorted().toList(),
+                    parts.of(property.type(), places),
+                    property.isRequired()));
         }
+        fields.sort(Comparator.comparing(Shape.Field::name));
+        return new Shape.Fields(
+                List.copyOf(fields), Set.copyOf(bean.ignored()), bean.rejectsUnknown(), bean.converts());
     }
 
     private TypeOutline outline(Type type) {

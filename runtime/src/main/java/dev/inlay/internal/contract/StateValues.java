@@ -23,7 +23,15 @@ public final class StateValues {
     /** The types in an application's code are far fewer. */
     private static final int MAX_TYPES = 10_000;
 
-    private record Reader(Type type, ContractEntry entry, ReaderShape known) {}
+    private record Reader(Type type, ContractEntry entry, ReaderShape known) {
+
+        static Reader of(Type type, Shape shape) {
+            return new Reader(
+                    type,
+                    new ContractEntry(WorkKind.STATE, type.getTypeName(), List.of(), Shape.Fields.NONE, shape),
+                    new ReaderShape(shape));
+        }
+    }
 
     private final JsonCodec codec;
     private final Shapes shapes;
@@ -71,11 +79,7 @@ public final class StateValues {
     private Reader reader(Type type) {
         Reader reader = readers.get(type);
         if (reader == null) {
-            Shape shape = shapes.unrolled(type);
-            reader = new Reader(
-                    type,
-                    new ContractEntry(WorkKind.STATE, type.getTypeName(), List.of(), Shape.Fields.NONE, shape),
-                    new ReaderShape(shape));
+            reader = Reader.of(type, shapes.unrolled(type));
             if (readers.size() < MAX_TYPES) {
                 reader = Objects.requireNonNullElse(readers.putIfAbsent(type, reader), reader);
             }
@@ -85,6 +89,15 @@ public final class StateValues {
 
     /** Null if the reader skips nothing. */
     private @Nullable NewerFields skippedFields(Reader reader, byte[] json) {
+        if (reader.known().isComplete()) {
+            return compare(reader, json);
+        }
+        Reader deep = Reader.of(
+                reader.type(), shapes.along(reader.type(), Collections.singletonList(StoredJson.parse(json))));
+        return StoredJson.isCoveredBy(deep.known(), json) ? null : compare(deep, json);
+    }
+
+    private @Nullable NewerFields compare(Reader reader, byte[] json) {
         byte[] again = rewritten(json, reader.type());
         Shape written = reader.known()
                 .ofWriter(

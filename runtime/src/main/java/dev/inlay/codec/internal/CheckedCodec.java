@@ -64,11 +64,11 @@ public final class CheckedCodec implements JsonCodec, CodecVariants {
         }
         Type readAs = typeOfReader(value, type);
         if (readAs == null) {
-            return trips.codec(writerOfParts(value, new IdentityHashMap<>(4), 0))
-                    .encode(value, type);
+            JsonCodec writer = trips.codec(writerOfParts(value, new IdentityHashMap<>(4), 0));
+            return trips.withReadableNumbers(writer.encode(value, type), value.getClass());
         }
         return isTrusted(value, readAs)
-                ? application.encode(value, type)
+                ? trips.withReadableNumbers(application.encode(value, type), readAs)
                 : checked(value, readAs).json();
     }
 
@@ -171,8 +171,11 @@ public final class CheckedCodec implements JsonCodec, CodecVariants {
     /** For a generic class: only the fields of its type parameters have no declared type. */
     private Variant writerOfFields(Object owner, IdentityHashMap<Object, Object> visited, int depth) {
         Variant needed = Variant.PLAIN;
-        for (ValueField each :
-                isCustomized(owner.getClass()) ? List.<ValueField>of() : ValueField.allOf(owner.getClass())) {
+        List<ValueField> fields = isCustomized(owner.getClass()) ? List.of() : ValueField.allOf(owner.getClass());
+        if (fields.stream().anyMatch(ValueField::isHidden)) {
+            checkHiddenFields(owner, fields);
+        }
+        for (ValueField each : fields) {
             Object value = each.isWritten() ? each.valueIn(owner) : null;
             Type declared = each.field().getGenericType();
             if (value == null || ValueComparison.isLazy(value)) {
@@ -184,6 +187,33 @@ public final class CheckedCodec implements JsonCodec, CodecVariants {
             }
         }
         return needed;
+    }
+
+    /** The mapper may see such a field all the same, or a constructor may compute it. A class that cannot be read without its type arguments passes. */
+    private void checkHiddenFields(Object owner, List<ValueField> fields) {
+        Class<?> type = owner.getClass();
+        JsonCodec neutral = trips.codec(Variant.NEUTRAL_COMPLETE);
+        Object arrived;
+        try {
+            arrived = neutral.decode(neutral.encode(owner), type);
+        } catch (RuntimeException unreadable) {
+            return;
+        }
+        for (ValueField each : type.isInstance(arrived) ? fields : List.<ValueField>of()) {
+            String loss = each.isHidden() ? lossOf(each, owner, Objects.requireNonNull(arrived)) : null;
+            if (loss != null) {
+                throw RoundTrips.refusal(type, "." + each.field().getName() + loss);
+            }
+        }
+    }
+
+    /** What has the type of a parameter is read as a map or a text here, so only its absence says something. */
+    private @Nullable String lossOf(ValueField field, Object sent, Object arrived) {
+        Object after = field.valueIn(arrived);
+        boolean isAbsent = after == null || (elementsOf(after) instanceof Collection<?> elements && elements.isEmpty());
+        return isAbsent || !hasVariable(field.field().getGenericType())
+                ? ValueComparison.loss(field.valueIn(sent), after, trips.codec(Variant.PLAIN))
+                : null;
     }
 
     private static boolean hasVariable(Type type) {

@@ -16,7 +16,7 @@ public interface CodecVariants {
          * so it must not read more.
          */
         EXACT,
-        /** Also reads a final field that has a getter, which Jackson 3 would skip. */
+        /** Also reads a final field that has a getter, which Jackson 3 would skip, and all digits of the numbers in a tree. */
         COMPLETE,
         /** The same, but converts times to the time zone of a mapper that has one. */
         FAITHFUL,
@@ -28,7 +28,12 @@ public interface CodecVariants {
          */
         NEUTRAL,
         /** The same, and reads what {@link #COMPLETE} does. */
-        NEUTRAL_COMPLETE
+        NEUTRAL_COMPLETE;
+
+        /** Whether it reads what {@link #COMPLETE} adds. */
+        public boolean isComplete() {
+            return this == COMPLETE || this == FAITHFUL || this == NEUTRAL_COMPLETE;
+        }
     }
 
     /** May copy the mapper, so the caller keeps the result. */

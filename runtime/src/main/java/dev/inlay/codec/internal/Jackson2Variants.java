@@ -33,6 +33,9 @@ public final class Jackson2Variants implements CodecVariants {
         } catch (IllegalStateException subclassWithoutCopy) {
             return mapper;
         }
+        if (variant.isComplete()) {
+            copy.registerModule(new Jackson2Trees(mapper));
+        }
         return switch (variant) {
             case EXTENDED -> withAdditions(copy);
             case NEUTRAL, NEUTRAL_COMPLETE -> Jackson2Neutral.apply(reading(withAdditions(copy), true));

@@ -4,6 +4,8 @@ import dev.inlay.codec.CodecException;
 import dev.inlay.codec.JsonCodec;
 import dev.inlay.codec.internal.CodecVariants.Variant;
 import java.lang.reflect.Type;
+import java.math.BigDecimal;
+import java.nio.charset.StandardCharsets;
 import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.ConcurrentHashMap;
@@ -77,8 +79,32 @@ public final class RoundTrips {
     }
 
     Draft draft(Object value, Type type, Variant writer, Variant reader) {
-        byte[] json = codec(writer).encode(value, type);
+        byte[] json = withReadableNumbers(codec(writer).encode(value, type), type);
         return new Draft(json, writer, loss(value, json, type, reader));
+    }
+
+    /**
+     * A mapper writes numbers of any length, but does not read them, so no type vouches for its values.
+     *
+     * @throws CodecException if the JSON has a number that is too long
+     */
+    byte[] withReadableNumbers(byte[] json, Type type) {
+        String number = JsonNumbers.overlong(json);
+        if (number != null && !readsNumber(number) && readsNumber("1")) {
+            throw new CodecException(
+                    type.getTypeName() + " has a number of " + number.length()
+                            + " characters, which is more than the mapper reads (cure: round it, as with MathContext.DECIMAL128, or store it as a String)",
+                    new IllegalArgumentException("the value could not be read again"));
+        }
+        return json;
+    }
+
+    private boolean readsNumber(String number) {
+        try {
+            return reader().decode(number.getBytes(StandardCharsets.US_ASCII), BigDecimal.class) != null;
+        } catch (CodecException unreadable) {
+            return false;
+        }
     }
 
     /** What the {@link #reader} loses of the value in this JSON; null if nothing. */

@@ -126,6 +126,11 @@ final class ValueComparison {
             return one.flags() == other.flags() ? null : CHANGED;
         } else if (sent instanceof Calendar && arrived instanceof Calendar) {
             return " arrives in another time zone";
+        } else if (isTree(sent) && isTree(arrived)) {
+            // Its nodes may have other classes, as for an int in place of a long.
+            return sent.equals(arrived) || !JsonNumbers.haveChanged(writer.encode(sent), writer.encode(arrived))
+                    ? null
+                    : " arrives without some digits of a number";
         }
         Class<?> type = arrived.getClass();
         if (sent.getClass() != type && !(sent.getClass().isAnonymousClass() && type.isInstance(sent))) {
@@ -141,6 +146,10 @@ final class ValueComparison {
         }
         String difference = fields(sent, arrived);
         return difference == null || isIntended(sent, arrived) ? null : difference;
+    }
+
+    private static boolean isTree(Object value) {
+        return value.getClass().getName().contains(".jackson.databind.node.");
     }
 
     /** For the types of the JDK whose implementations stand for each other. */

@@ -70,9 +70,17 @@ record ValueField(Field field, @Nullable Method getter, boolean isExpected) {
         }
     }
 
-    /** Whether it should arrive, and a mapper sees it without being told to. */
+    /** Whether it should arrive, and a mapper sees it whichever settings it has. */
     boolean isWritten() {
-        return isExpected && (getter != null || Modifier.isPublic(field.getModifiers()));
+        return isExpected
+                && (getter != null
+                        || Modifier.isPublic(field.getModifiers())
+                        || field.isAnnotationPresent(JsonProperty.class));
+    }
+
+    /** Whether it should arrive, but only a round trip shows that it does. */
+    boolean isHidden() {
+        return isExpected && !isWritten();
     }
 
     private static ValueField describe(Field field, List<Class<?>> owners, List<Method> methods) {

@@ -32,8 +32,9 @@ final class Jackson3Variants {
             }
             copy.addModule(new Jackson3Reading(mapper));
         }
-        if (variant == Variant.COMPLETE || variant == Variant.NEUTRAL_COMPLETE || variant == Variant.FAITHFUL) {
+        if (variant.isComplete()) {
             Jackson3FinalFields.apply(copy);
+            copy.addModule(new Jackson3Trees(mapper));
         }
         if (isNeutral) {
             Jackson3Neutral.apply(copy, mapper);

@@ -17,7 +17,10 @@ import dev.inlay.benchmarks.table.Row;
 import dev.inlay.state.StateClient;
 import dev.inlay.testkit.daprd.Daprd;
 import java.io.IOException;
+import java.math.BigDecimal;
 import java.time.Duration;
+import java.time.Instant;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -40,25 +43,37 @@ public final class StateBenchmark {
     private static final List<String> LARGE_KEYS =
             IntStream.range(0, 500).mapToObj(number -> "large-" + number).toList();
 
+    /** Bytes are saved as they are, so only this value shows the cost of the check that a value comes back whole. */
+    private static final Order ORDER = new Order(
+            "4711",
+            Instant.parse("2027-01-09T10:15:30Z"),
+            Collections.nCopies(10, new Line("green tea", 2, new BigDecimal("3.50"))));
+
     private StateBenchmark() {}
 
-    private record Works(String save, String get, String saveLarge, String saveByGrpc) {
+    record Order(String id, Instant placed, List<Line> lines) {}
+
+    record Line(String product, int quantity, BigDecimal price) {}
+
+    private record Works(String save, String get, String saveLarge, String saveByGrpc, String saveRecord) {
 
         static Works on(String server) {
             return new Works(
                     "save, 1 KiB, " + server,
                     "get, 1 KiB, " + server,
                     "save, 64 KiB, " + server,
-                    "save, 1 KiB, " + server + ", gRPC API");
+                    "save, 1 KiB, " + server + ", gRPC API",
+                    "save, a record, " + server);
         }
     }
 
     public static void onRedis(Rig rig, Consumer<Row> rows) throws IOException {
         Works works = Works.on(REDIS);
-        if (rig.settings().includes(works.save(), works.get(), works.saveLarge(), works.saveByGrpc())) {
+        if (rig.settings()
+                .includes(works.save(), works.get(), works.saveLarge(), works.saveByGrpc(), works.saveRecord())) {
             Redis redis = rig.own(new Redis());
             Comparison comparison = start(rig, rows, REDIS, redis.port(), Manifests.store(redis));
-            comparison.measure(works.save(), works.get(), works.saveLarge(), works.saveByGrpc());
+            comparison.measure(works.save(), works.get(), works.saveLarge(), works.saveByGrpc(), works.saveRecord());
             comparison.measureMemory("memory after these calls");
         }
     }
@@ -110,6 +125,7 @@ public final class StateBenchmark {
         Works works = Works.on(server);
         return Map.of(
                 works.save(), () -> store.save(any(KEYS), small),
+                works.saveRecord(), () -> store.saveValue(any(KEYS), ORDER),
                 works.get(), () -> store.get(any(KEYS)).single(),
                 works.saveLarge(), () -> store.save(any(LARGE_KEYS), large));
     }
@@ -146,6 +162,11 @@ public final class StateBenchmark {
 
         @Override
         public Mono<?> save(String key, byte[] value) {
+            return client.save(key, value);
+        }
+
+        @Override
+        public Mono<?> saveValue(String key, Object value) {
             return client.save(key, value);
         }
     }

@@ -1,5 +1,6 @@
 package dev.inlay.benchmarks.state;
 
+import dev.inlay.codec.JsonCodec;
 import reactor.core.publisher.Mono;
 
 /** A way to a state store. */
@@ -9,6 +10,11 @@ public interface Store {
     Mono<?> get(String key);
 
     Mono<?> save(String key, byte[] value);
+
+    /** Saves the JSON of a value. */
+    default Mono<?> saveValue(String key, Object value) {
+        return save(key, JsonCodec.standard().encode(value));
+    }
 
     /** Connects the raw client of a server, {@code Redis} or {@code PostgreSQL}. */
     static Store raw(String server, int port) {

@@ -1,10 +1,10 @@
 package dev.inlay.state;
 
+import dev.inlay.codec.JsonCodec;
 import dev.inlay.component.ComponentContext;
 import dev.inlay.component.ComponentHandle;
 import dev.inlay.component.ComponentLookup;
 import dev.inlay.error.ErrorMessages;
-import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -31,14 +31,16 @@ final class EncryptionMigration {
     private static final Duration RETRY_DELAY = Duration.ofSeconds(10);
 
     /** Instances that lack the key can still read the old values, so a pass that nobody has asked for waits for the end of a deployment. */
-    static final Duration AUTOMATIC_DELAY = Duration.ofMinutes(10);
+    private static final Duration AUTOMATIC_DELAY = Duration.ofMinutes(10);
 
     private final ComponentLookup components;
+    private final ActorStore actors;
     private final Disposable.Swap running = Disposables.swap();
     private List<ComponentHandle<StateStore>> stores = List.of();
     private boolean isStarted;
 
-    EncryptionMigration(ComponentLookup components) {
+    EncryptionMigration(ComponentLookup components, ActorStore actors) {
+        this.actors = actors;
         this.components = components;
     }
 
@@ -61,7 +63,8 @@ final class EncryptionMigration {
     /** Under a prefix that applications share, the values may belong to one without the key. */
     private static boolean isAutomatic(ComponentContext store) {
         String strategy = store.metadata().find("keyPrefix");
-        return ValueCipher.usesApplicationKey(store)
+        return !ValueCipher.hasOwnKey(store)
+                && !store.metadata().applicationKeys().isEmpty()
                 && !ValueCipher.isMigrating(store)
                 && (strategy == null || strategy.matches("(?i)appid|namespace"));
     }
@@ -74,7 +77,7 @@ final class EncryptionMigration {
 
     private Mono<Void> migrate(ComponentHandle<StateStore> handle) {
         ComponentContext context = handle.context();
-        Mono<Void> passes = Mono.defer(handle::whenReady)
+        return Mono.defer(handle::whenReady)
                 .flatMap(store -> {
                     Pass pass = new Pass(store, handle.context());
                     return isAutomatic(context) ? pass.runUnlessFinished() : pass.run();
@@ -86,9 +89,6 @@ final class EncryptionMigration {
                         ErrorMessages.of(error)))
                 .retryWhen(Retry.fixedDelay(Long.MAX_VALUE, RETRY_DELAY)
                         .scheduler(context.time().detachedScheduler()));
-        return isAutomatic(context)
-                ? passes.delaySubscription(AUTOMATIC_DELAY, context.time().detachedScheduler())
-                : passes;
     }
 
     /** One pass over the application's keys in a store. */
@@ -108,20 +108,33 @@ final class EncryptionMigration {
             this.cipher = Objects.requireNonNull(ValueCipher.of(context));
         }
 
-        /** Only a pass that finds nothing to do is recorded: an instance without the key may have written behind an earlier one. */
+        /** Runs after a delay, unless a pass with the same settings has found nothing to do. Behind any other pass, an instance without the key may have written. */
         Mono<Void> runUnlessFinished() {
-            String record = "dapr.internal.encryption" + KeyPrefix.SEPARATOR
+            String key = "dapr.internal.encryption" + KeyPrefix.SEPARATOR
                     + context.app().namespaceOrDefault() + "/" + context.app().appId();
-            StateValue finished =
-                    StateValue.json(("\"" + cipher.keys().primary() + "\"").getBytes(StandardCharsets.UTF_8));
-            Mono<Void> finish =
-                    Mono.defer(() -> hasFoundNothing() ? store.set(new StoreSet(record, finished)) : Mono.empty());
-            return store.get(new StoreGet(record))
-                    .filter(new ExpectedValue(record, finished)::matches)
-                    .hasElement()
-                    .flatMap(isFinished -> isFinished || !store.features().contains(StateFeature.KEYS_LIKE)
-                            ? Mono.empty()
-                            : run().then(finish));
+            StateValue finished = StateValue.json(JsonCodec.standard()
+                    .encode(cipher.keys().primary() + " " + scopeOfActors() + " "
+                            + KeyPrefix.of(context).addToBeginning("")));
+            Mono<Void> pass = Mono.defer(this::run)
+                    .delaySubscription(AUTOMATIC_DELAY, context.time().detachedScheduler())
+                    .then(Mono.defer(() -> hasFoundNothing() ? store.set(new StoreSet(key, finished)) : Mono.empty()));
+            Mono<Void> unfinished =
+                    cipher.keys().encrypts() && store.features().contains(StateFeature.KEYS_LIKE) ? pass : Mono.empty();
+            return store.get(new StoreGet(key))
+                    // The record of other settings would be wrong if the application returned to them.
+                    .map(record -> new ExpectedValue(key, finished).matches(record)
+                            ? Mono.<Void>empty()
+                            : store.delete(new StoreDelete(key)).then(unfinished))
+                    .defaultIfEmpty(unfinished)
+                    .flatMap(step -> step);
+        }
+
+        /** Another store in the same database sees the keys of actors, too, but does not know whether daprd shares them. */
+        private ValueCipher.Actors scopeOfActors() {
+            ComponentHandle<StateStore> ofActors = actors.find();
+            return ofActors != null && ofActors.context().name().equals(context.name())
+                    ? ValueCipher.Actors.of(context)
+                    : ValueCipher.Actors.PLAIN;
         }
 
         private synchronized boolean hasFoundNothing() {
@@ -148,7 +161,7 @@ final class EncryptionMigration {
 
         private Flux<String> keysOfActors() {
             String app = context.app().appId();
-            ValueCipher.Actors scope = ValueCipher.Actors.of(context);
+            ValueCipher.Actors scope = scopeOfActors();
             return scope == ValueCipher.Actors.PLAIN
                     ? Flux.empty()
                     : store.keysLike(StateStore.beginningWith(app + KeyPrefix.SEPARATOR))

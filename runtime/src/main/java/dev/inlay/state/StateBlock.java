@@ -70,7 +70,9 @@ public record StateBlock(String defaultStore) implements BuildingBlock<NoSetting
         }
         Outbox outbox = new Outbox(context);
         StoreClient raw = StateClients.raw(context, defaultStore, outbox);
-        EncryptionMigration migration = new EncryptionMigration(context.components());
+        EncryptionMigration migration = new EncryptionMigration(
+                context.components(),
+                new ActorStore(context.components(), context.actors().defaultStore()));
         // Not BlockInstance.reload: a changed store takes the place of the old one later, when it is ready.
         context.components().onChange(() -> {
             outbox.reload();

@@ -18,6 +18,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableSet;
+import java.util.Objects;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.BiFunction;
@@ -291,6 +292,10 @@ final class StoreClient implements RawStateClient {
                 throw storeFault(StateError.STORE_NOT_QUERYABLE);
             }
             return Call.read(() -> store.query(query)
+                    .doOnNext(result -> result.items().stream()
+                            .map(StoreGetResult::value)
+                            .filter(Objects::nonNull)
+                            .forEach(ValueCipher::requirePlain))
                     .delayUntil(result ->
                             BulkLimits.collectIfResponse(Flux.fromIterable(result.items()), StoreClient::sizeOf))
                     .map(result -> StoreRequests.withoutPrefix(result, prefix)));

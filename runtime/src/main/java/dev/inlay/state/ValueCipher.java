@@ -83,14 +83,9 @@ final class ValueCipher {
         return context.metadata().secretName(PRIMARY) != null;
     }
 
-    /** Whether a store writes its values with the key of the application. */
-    static boolean usesApplicationKey(ComponentContext context) {
-        return !hasOwnKey(context) && context.metadata().applicationKeys().encrypts();
-    }
-
     /** Whether a store encrypts its values. Works before the secrets have been read. */
     static boolean encrypts(ComponentContext context) {
-        return hasOwnKey(context) || usesApplicationKey(context);
+        return hasOwnKey(context) || context.metadata().applicationKeys().encrypts();
     }
 
     /** Whether the metadata ask for the encryption of plain values. Works before the secrets have been read. */

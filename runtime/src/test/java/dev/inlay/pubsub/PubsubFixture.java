@@ -12,6 +12,7 @@ import dev.inlay.component.ComponentFactory;
 import dev.inlay.component.MetadataField;
 import dev.inlay.component.reload.ReloadListener;
 import dev.inlay.component.reload.ResourceChange;
+import dev.inlay.internal.encryption.Keyring;
 import dev.inlay.message.InvokeRequest;
 import dev.inlay.message.InvokeResponse;
 import dev.inlay.message.MessageBody;
@@ -71,6 +72,7 @@ abstract class PubsubFixture implements ComponentFactory, AppChannel {
     volatile boolean cancelled;
     volatile boolean redelivers = true;
     volatile String full = "";
+    Keyring keys = Keyring.NONE;
     volatile int status = 200;
     Telemetry telemetry = Telemetry.none();
 
@@ -103,6 +105,7 @@ abstract class PubsubFixture implements ComponentFactory, AppChannel {
     final void start() {
         InlayRuntime started = InlayRuntimes.builder(
                         RuntimeOptions.of("app").withHostAddress("127.0.0.1").withResourcesPaths(List.of(folder)))
+                .encryption(keys, false)
                 .factories(List.of(this))
                 .telemetry(telemetry)
                 .hotReload(new NoReloadListener(), Duration.ofMillis(100))
@@ -120,8 +123,9 @@ abstract class PubsubFixture implements ComponentFactory, AppChannel {
     /** Sends the events of a subscription to {@code /new} instead of {@code /placed}. */
     final void changeRoute(String subscription) throws IOException {
         Files.writeString(folder.resolve("subscription.yaml"), subscription.replace("/placed", "/new"));
-        await().atMost(LIMIT).until(() -> runtime().client(RawPublishClient.class).subscriptions().stream()
-                .anyMatch(changed -> changed.routes().get(1).path().equals("/new")));
+        await().atMost(LIMIT)
+                .until(() -> runtime().client(RawPublishClient.class).subscriptions().stream()
+                        .anyMatch(changed -> changed.routes().get(1).path().equals("/new")));
     }
 
     final InlayRuntime runtime() {

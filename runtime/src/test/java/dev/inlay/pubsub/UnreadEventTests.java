@@ -14,6 +14,10 @@ import dev.inlay.internal.contract.Declaration;
 import dev.inlay.internal.contract.WorkKind;
 import dev.inlay.internal.deadletter.OwnDeadLetters;
 import dev.inlay.internal.delivery.HandBackException;
+import dev.inlay.internal.encryption.AesKey;
+import dev.inlay.internal.encryption.Ciphertext;
+import dev.inlay.internal.encryption.Keyring;
+import dev.inlay.message.MessageHeaders;
 import dev.inlay.peer.internal.RuleDirectory;
 import dev.inlay.pubsub.internal.ListenerRegistry;
 import dev.inlay.time.TimeSource;
@@ -37,6 +41,8 @@ class UnreadEventTests extends PubsubFixture implements RuleDirectory {
     private static final String CARD = "{\"order\":1,\"method\":\"CARD\"}";
     private static final String WALLET = "{\"order\":2,\"method\":\"WALLET\"}";
     private static final String IS_WALLET = "event.data.method == \"WALLET\"";
+
+    private static final int MAX_MESSAGE = 1 << 20;
 
     enum Method {
         CARD
@@ -74,7 +80,7 @@ class UnreadEventTests extends PubsubFixture implements RuleDirectory {
 
         @Override
         public Mono<Void> publish(BrokerMessage message) {
-            return message.topic().equals(full)
+            return message.topic().equals(full) || message.data().length > MAX_MESSAGE
                     ? Mono.error(new IllegalStateException("not authorized"))
                     : Mono.fromRunnable(() -> published.add(message));
         }
@@ -202,6 +208,47 @@ class UnreadEventTests extends PubsubFixture implements RuleDirectory {
             await().atMost(LIMIT).until(() -> !handlers.isEmpty());
         }
         return handlers.get(0).handle(message(data));
+    }
+
+    @Test
+    void a_dead_letter_is_encrypted_unless_the_broker_then_refuses_its_size() throws IOException {
+        keys = Keyring.of(AesKey.of("0f".repeat(32)), List.of());
+        start("", "");
+        String large = "{\"order\":3,\"method\":\"" + "W".repeat(MAX_MESSAGE * 9 / 10) + "\"}";
+
+        delivery(large).block(LIMIT);
+        delivery(WALLET).block(LIMIT);
+
+        assertThat(published)
+                .map(letter -> Ciphertext.withFingerprint(letter.data()) != null)
+                .containsExactly(false, true);
+        runtime().client(RawTopicClient.class).replay("pubsub", "payments").block(LIMIT);
+        assertThat(published)
+                .map(BrokerMessage::data)
+                .containsExactly(message(large).data(), message(WALLET).data());
+    }
+
+    @Test
+    void an_encrypted_event_keeps_its_key_and_its_time_to_live_in_any_spelling() throws IOException {
+        keys = Keyring.of(AesKey.of("0f".repeat(32)), List.of());
+        start("{name: encryptEvents, value: 'true'}", "");
+
+        runtime()
+                .client(RawPublishClient.class)
+                .publish(new PublishRequest(
+                        "pubsub",
+                        "orders",
+                        CARD.getBytes(UTF_8),
+                        "application/json",
+                        Map.of("partitionkey", "ann", "TTLInSeconds", "5"),
+                        MessageHeaders.empty()))
+                .block(LIMIT);
+
+        assertThat(published).singleElement().satisfies(event -> {
+            assertThat(event.data()).asString().matches(Ciphertext.PATTERN);
+            assertThat(event.key()).isEqualTo("ann");
+            assertThat(event.timeToLive()).hasSeconds(5);
+        });
     }
 
     @Test

@@ -13,6 +13,8 @@ import dev.inlay.time.TimeSource;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.SortedMap;
+import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.function.UnaryOperator;
 import org.slf4j.Logger;
@@ -109,7 +111,10 @@ public final class EventCipher {
     }
 
     private static BrokerMessage with(BrokerMessage message, byte[] data, UnaryOperator<String> reason) {
-        Map<String, String> metadata = new HashMap<>(message.metadata());
+        // The names that an application has given ignore their case.
+        Map<String, String> metadata = message.metadata() instanceof SortedMap<String, String> sorted
+                ? new TreeMap<>(sorted)
+                : new HashMap<>(message.metadata());
         metadata.remove(MARK);
         metadata.computeIfPresent(DeadLetterMetadata.REASON, (_, text) -> reason.apply(text));
         return new BrokerMessage(message.topic(), data, metadata);

@@ -141,13 +141,15 @@ final class ComponentRelay {
         if (!lease.isHeld()) {
             return Mono.empty();
         }
-        return table.rejected(pubsub, passed).flatMap(batch -> Flux.fromIterable(byKey(batch.events()))
-                .flatMap(sameKey ->
-                        Flux.fromIterable(sameKey).concatMap(this::retry).onErrorComplete())
-                .then(Mono.defer(() -> {
-                    wake();
-                    return batch.isFull() ? retryRejected(batch.last()) : Mono.empty();
-                })));
+        return table.rejected(pubsub, passed)
+                .flatMap(batch -> Flux.fromIterable(byKey(batch.events()))
+                        .flatMap(sameKey -> Flux.fromIterable(sameKey)
+                                .concatMap(this::retry)
+                                .onErrorComplete())
+                        .then(Mono.defer(() -> {
+                            wake();
+                            return batch.isFull() ? retryRejected(batch.last()) : Mono.empty();
+                        })));
     }
 
     private Mono<Void> retry(StoredEvent event) {
@@ -170,7 +172,10 @@ final class ComponentRelay {
     }
 
     private Mono<Void> send(StoredEvent event) {
-        return broker.apply(event.request()).timeout(PUBLISH_TIMEOUT, time.scheduler());
+        Throwable failure = event.failure();
+        return failure != null
+                ? Mono.error(failure)
+                : broker.apply(event.request()).timeout(PUBLISH_TIMEOUT, time.scheduler());
     }
 
     private Mono<Void> signalledRound() {
@@ -285,8 +290,9 @@ final class ComponentRelay {
                     }
                     return event;
                 }))
-                .onErrorResume(UndeliverableException.class, refusal -> keepAsDeadLetter(event, refusal)
-                        .thenReturn(event))
+                .onErrorResume(
+                        UndeliverableException.class,
+                        refusal -> keepAsDeadLetter(event, refusal).thenReturn(event))
                 .onErrorResume(error -> failed(event, error).then(Mono.error(error)));
     }
 

@@ -5,6 +5,7 @@ import dev.inlay.codec.TypeRef;
 import dev.inlay.internal.encryption.Ciphertext;
 import dev.inlay.internal.encryption.KeySource;
 import dev.inlay.internal.encryption.Keyring;
+import dev.inlay.internal.encryption.UndecryptableException;
 import dev.inlay.message.MessageHeaders;
 import dev.inlay.pubsub.BrokerMessage;
 import dev.inlay.pubsub.PublishRequest;
@@ -394,8 +395,19 @@ final class OutboxTable {
                 : "OFFSET 0 ROWS FETCH NEXT " + BATCH + " ROWS ONLY";
     }
 
-    /** The metadata tell whether a row is encrypted, because plain data can have any form. */
+    /** A row without its key fails like an event that the broker does not accept, and so holds up only those with its message key. */
     private static StoredEvent event(String pubsub, Row row, Keyring keyring) {
+        try {
+            return decrypted(pubsub, row, keyring);
+        } catch (UndecryptableException e) {
+            PublishRequest unknown =
+                    new PublishRequest(pubsub, row.text("topic"), new byte[0], "", Map.of(), MessageHeaders.empty());
+            return new StoredEvent(row.number("id"), row.text("message_key"), unknown, e);
+        }
+    }
+
+    /** The metadata tell whether a row is encrypted, because plain data can have any form. */
+    private static StoredEvent decrypted(String pubsub, Row row, Keyring keyring) {
         byte[] stored = row.text("metadata").getBytes(StandardCharsets.UTF_8);
         boolean isEncrypted = Ciphertext.withFingerprint(stored) != null;
         Map<String, String> metadata = Objects.requireNonNull(JSON.decode(keyring.decrypt(stored), METADATA.type()));

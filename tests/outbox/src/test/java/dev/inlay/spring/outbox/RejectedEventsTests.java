@@ -3,6 +3,8 @@ package dev.inlay.spring.outbox;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import dev.inlay.internal.encryption.AesKey;
+import dev.inlay.internal.encryption.Keyring;
 import dev.inlay.message.MessageHeaders;
 import dev.inlay.pubsub.PublishRequest;
 import dev.inlay.pubsub.RawPublishClient;
@@ -83,6 +85,25 @@ class RejectedEventsTests {
         awaitWithTime(() -> published.contains("last"));
 
         assertThat(published).filteredOn(event -> !event.equals("other")).containsExactly("refused", "next", "last");
+    }
+
+    @Test
+    void a_row_whose_encryption_key_is_missing_is_kept_and_holds_up_no_other_key() {
+        Keyring former = Keyring.of(AesKey.of("0f".repeat(32)), List.of());
+        table.update(
+                "UPDATE inlay_outbox SET rejected = 0, metadata = ?, data = ? WHERE rejected = 1",
+                former.encrypt("{}"),
+                former.encrypt("refused".getBytes(StandardCharsets.UTF_8)));
+        accepts = true;
+
+        awaitWithTime(() -> {
+            publish("other", "b");
+            return rejected() == 1;
+        });
+
+        assertThat(published).containsOnly("other");
+        assertThat(table.queryForObject("SELECT error FROM inlay_outbox WHERE rejected = 1", String.class))
+                .contains("inlay.encryption.key");
     }
 
     @Test

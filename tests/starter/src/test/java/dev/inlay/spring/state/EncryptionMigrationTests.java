@@ -58,6 +58,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
@@ -175,22 +176,51 @@ class EncryptionMigrationTests {
                 "shop||dapr.internal.default.shop.workflow||7||history-000000");
         older.forEach(key -> put(key, "1"));
         put("shop||order", Keyring.of(former, List.of()).encrypt("1"));
-        String store = store("statestore");
+        String store = store("statestore", "- {name: actorStateStore, value: 'true'}");
 
         assertThat(start(store).get("order", Integer.class)).contains(1);
         assertThat(stored("shop||order")).endsWith(former.fingerprint());
-        clock.advanceTimeBy(Duration.ofMinutes(10));
-        awaitLog(log, FINISHED + ", 3 of them");
+        awaitMinutes(clock, () -> log.toString().contains(FINISHED + ", 3 of them"));
         older.forEach(key -> assertThat(stored(key)).endsWith(current.fingerprint()));
+        assertThat(isRecordedAsFinished()).isFalse();
 
         keys = Keyring.of(current, List.of());
         assertThat(start(store).get("order", Integer.class)).contains(1);
-        clock.advanceTimeBy(Duration.ofMinutes(10));
-        await().atMost(LIMIT)
-                .until(() -> database()
-                                .get(new StoreGet("dapr.internal.encryption||default/shop"))
-                                .block(LIMIT)
-                        != null);
+        awaitMinutes(clock, this::isRecordedAsFinished);
+
+        keys = keys.forReading();
+        start(store);
+        await().atMost(LIMIT).until(() -> !isRecordedAsFinished());
+    }
+
+    private boolean isRecordedAsFinished() {
+        return database()
+                        .get(new StoreGet("dapr.internal.encryption||default/shop"))
+                        .block(LIMIT)
+                != null;
+    }
+
+    private static void awaitMinutes(VirtualTimeScheduler clock, BooleanSupplier condition) {
+        await().atMost(LIMIT).until(() -> {
+            clock.advanceTimeBy(Duration.ofMinutes(10));
+            return condition.getAsBoolean();
+        });
+    }
+
+    @Test
+    void another_store_in_the_same_database_leaves_the_actors_that_daprd_shares(CapturedOutput log) throws IOException {
+        open("sqlite");
+        keys = Keyring.of(AesKey.of("02".repeat(32)), List.of());
+        put("shop||Cart||ann||items", "[1]");
+
+        start(store("statestore", MIGRATE)
+                + store(
+                        "actors",
+                        "- {name: actorStateStore, value: 'true'}",
+                        "- {name: encryptActorState, value: 'false'}"));
+
+        awaitLog(log, FINISHED + ", 0 of them");
+        assertThat(stored("shop||Cart||ann||items")).isEqualTo("[1]");
     }
 
     @Test

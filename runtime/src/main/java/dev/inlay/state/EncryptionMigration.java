@@ -219,7 +219,7 @@ final class EncryptionMigration {
         private synchronized void report() {
             if (left == 0) {
                 LOG.info(
-                        "State store {}: all values are encrypted, {} of them in this pass{}",
+                        "State store {}: all values are encrypted, {} of them in this pass. Jobs, runs and events stay as they were stored{}",
                         context.name(),
                         encrypted,
                         cipher.isMigrating() ? ". Remove encryptPlainValues" : "");

@@ -85,7 +85,8 @@ final class TaskSearchEndpoints {
         writeIfPresent(json, "key", task.key());
         writeIfPresent(json, "label", task.label());
         String arguments = task.arguments();
-        if (arguments != null) {
+        // Without its key, an instance has only the ciphertext.
+        if (arguments != null && Json.isDocument(arguments.getBytes(StandardCharsets.UTF_8))) {
             json.writeFieldName("arguments");
             Json.writeDocument(json, arguments.getBytes(StandardCharsets.UTF_8));
         }

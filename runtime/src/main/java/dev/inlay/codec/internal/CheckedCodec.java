@@ -63,13 +63,46 @@ public final class CheckedCodec implements JsonCodec, CodecVariants {
             return application.encode(value, type);
         }
         Type readAs = typeOfReader(value, type);
-        if (readAs == null) {
+        if (readAs == null && !isMessage && type == Object.class && isMixed(value)) {
+            return trips.withReadableNumbers(asObjects(value), value.getClass());
+        } else if (readAs == null) {
             JsonCodec writer = trips.codec(writerOfParts(value, new IdentityHashMap<>(4), 0));
             return trips.withReadableNumbers(writer.encode(value, type), value.getClass());
         }
         return isTrusted(value, readAs)
                 ? trips.withReadableNumbers(application.encode(value, type), readAs)
                 : checked(value, readAs).json();
+    }
+
+    /** Whether a text, a number or a flag stands beside something else, so that the reader can only ask for {@code Object}. */
+    private static boolean isMixed(Object container) {
+        Collection<? extends @Nullable Object> elements = elementsOf(container);
+        return elements != null
+                && elements.stream()
+                        .anyMatch(each -> each instanceof String || each instanceof Number || each instanceof Boolean)
+                && elements.stream()
+                                .filter(Objects::nonNull)
+                                .map(Object::getClass)
+                                .distinct()
+                                .limit(2)
+                                .count()
+                        > 1;
+    }
+
+    private byte[] asObjects(Object container) {
+        Variant needed = writerOfParts(container, new IdentityHashMap<>(4), 0);
+        for (Object element : Objects.requireNonNull(elementsOf(container))) {
+            if (element != null
+                    && !(element instanceof String || element instanceof Integer || element instanceof Boolean)) {
+                Draft draft = trips.inFormatOfMapper(element, Object.class);
+                if (draft.loss() != null) {
+                    throw RoundTrips.refusal(
+                            container instanceof Map ? Map.class : Collection.class, "[]" + draft.loss());
+                }
+                needed = later(needed, draft.writer());
+            }
+        }
+        return trips.codec(needed).encode(container, Object.class);
     }
 
     /** Null if only the reader knows the types of the value's parts. */
@@ -79,7 +112,7 @@ public final class CheckedCodec implements JsonCodec, CodecVariants {
             boolean says = plain != Object.class && plain.isInstance(value) && plain.getTypeParameters().length == 0;
             return says ? plain : ownType(value);
         }
-        return isMessage && !JsonWriter.isComplete(declared) ? ownType(value) : declared;
+        return isMessage && hasVariable(declared) && !JsonWriter.isComplete(declared) ? ownType(value) : declared;
     }
 
     private static @Nullable Type ownType(Object value) {

@@ -140,6 +140,12 @@ final class Jackson2Reading extends SimpleModule {
 
         @Override
         public Object deserialize(JsonParser json, DeserializationContext context) throws IOException {
+            Class<?> ofConstant = json.hasToken(JsonToken.VALUE_STRING)
+                    ? SealedTypes.findEnum(type.getRawClass(), json.getText())
+                    : null;
+            if (ofConstant != null) {
+                return context.readValue(json, ofConstant);
+            }
             String name = null;
             TokenBuffer others = context.bufferForInputBuffering(json);
             others.writeStartObject();

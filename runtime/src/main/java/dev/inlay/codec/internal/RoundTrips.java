@@ -128,7 +128,7 @@ public final class RoundTrips {
                 + (loss.equals(UNREADABLE)
                         ? "give each class a constructor that Jackson can use, and make an abstract type sealed or give it @JsonTypeInfo; "
                         : "")
-                + "use records and java.time, or give each field a getter, and declare the exact types instead of Object or a superclass; mark a field that need not arrive with @JsonIgnore)";
+                + "use records and java.time, or give each field a getter with its name, and declare the exact types instead of Object or a superclass; mark a field that need not arrive with @JsonIgnore)";
     }
 
     public static CodecException refusal(Type type, String loss) {

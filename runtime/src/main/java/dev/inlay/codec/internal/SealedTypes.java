@@ -1,5 +1,6 @@
 package dev.inlay.codec.internal;
 
+import com.fasterxml.jackson.annotation.JsonSubTypes;
 import com.fasterxml.jackson.annotation.JsonTypeInfo;
 import java.lang.reflect.Modifier;
 import java.lang.reflect.Type;
@@ -43,12 +44,36 @@ public final class SealedTypes {
                         && type.getSimpleName().equals(name))
                 .distinct()
                 .toList();
+        return found.size() == 1 ? found.get(0) : formerNames(sealed).get(name);
+    }
+
+    /** The names that {@code @JsonSubTypes} gives to permitted classes, which lets a class be renamed. */
+    private static Map<String, Class<?>> formerNames(Class<?> sealed) {
+        Map<String, Class<?>> names = new HashMap<>();
+        Stream.concat(Supertypes.of(sealed), members(sealed))
+                .flatMap(type -> Stream.ofNullable(type.getAnnotation(JsonSubTypes.class)))
+                .flatMap(listed -> Stream.of(listed.value()))
+                .filter(subtype -> members(sealed).anyMatch(subtype.value()::equals))
+                .forEach(subtype -> Stream.concat(Stream.of(subtype.name()), Stream.of(subtype.names()))
+                        .filter(name -> !name.isEmpty())
+                        .forEach(name -> names.put(name, subtype.value())));
+        return names;
+    }
+
+    /** A constant is written as its name alone. Null unless exactly one permitted enum has it. */
+    public static @Nullable Class<?> findEnum(Class<?> sealed, String constant) {
+        List<Class<?>> found = members(sealed)
+                .filter(type -> type.isEnum()
+                        && Stream.of(type.getEnumConstants())
+                                .anyMatch(each -> ((Enum<?>) each).name().equals(constant)))
+                .distinct()
+                .toList();
         return found.size() == 1 ? found.get(0) : null;
     }
 
     /** The classes that a name can select. */
     public static Map<String, Type> byName(Class<?> sealed) {
-        Map<String, Type> found = new HashMap<>();
+        Map<String, Type> found = new HashMap<>(formerNames(sealed));
         members(sealed)
                 .filter(type -> type.equals(find(sealed, type.getSimpleName())))
                 .forEach(type -> found.put(type.getSimpleName(), type));
@@ -65,6 +90,7 @@ public final class SealedTypes {
 
     public static String expectation(Class<?> sealed) {
         return "expected: an object whose property " + PROPERTY + " names one class that " + sealed.getSimpleName()
-                + " permits";
+                + " permits; cure for a renamed class: give " + sealed.getSimpleName()
+                + " @JsonSubTypes(@JsonSubTypes.Type(value = NewName.class, name = \"OldName\"))";
     }
 }

@@ -81,10 +81,19 @@ final class ValueComparison {
         return difference;
     }
 
-    /** Reading a collection or a proxy of Hibernate could load it, and Jackson's module leaves out what is not loaded on purpose. */
+    /** Reading such a collection or a proxy of Hibernate could load it, and Jackson's module leaves out what is not loaded on purpose. */
     static boolean isLazy(@Nullable Object value) {
         String name = value == null ? "" : value.getClass().getName();
-        return name.startsWith("org.hibernate.collection.") || name.contains("$HibernateProxy");
+        return name.contains("$HibernateProxy")
+                || (value != null && name.startsWith("org.hibernate.collection.") && !isLoaded(value));
+    }
+
+    private static boolean isLoaded(Object collection) {
+        try {
+            return (boolean) collection.getClass().getMethod("wasInitialized").invoke(collection);
+        } catch (ReflectiveOperationException noPersistentCollection) {
+            return true;
+        }
     }
 
     /** Jackson reads null as an empty optional, or as the node of a tree. */

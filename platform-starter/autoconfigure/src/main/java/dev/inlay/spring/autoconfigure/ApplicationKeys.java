@@ -1,5 +1,6 @@
 package dev.inlay.spring.autoconfigure;
 
+import dev.inlay.cluster.internal.move.DataLocationException;
 import dev.inlay.internal.encryption.AesKey;
 import dev.inlay.internal.encryption.Keyring;
 import dev.inlay.spring.EncryptionProperties;
@@ -26,7 +27,8 @@ final class ApplicationKeys {
         String problem = text.isBlank()
                 ? "is empty"
                 : text.startsWith("${") ? "refers to a variable that is not set" : "has no valid key";
-        throw new IllegalStateException("inlay.encryption." + property + " " + problem
-                + " (expected: 64 hexadecimal digits, as from openssl rand -hex 32; in YAML, put the key in quotes)");
+        throw new DataLocationException(
+                "The property inlay.encryption." + property + " " + problem + ".",
+                "Give it 64 hexadecimal digits, as from openssl rand -hex 32. In YAML, put the key in quotes.");
     }
 }

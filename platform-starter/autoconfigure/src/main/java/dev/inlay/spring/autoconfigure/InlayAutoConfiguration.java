@@ -262,8 +262,8 @@ public class InlayAutoConfiguration {
     }
 
     @Bean
-    RenameCheck inlayRenameCheck(ConfigurableApplicationContext context) {
-        return new RenameCheck(context);
+    StoreChecks inlayStoreChecks(ConfigurableApplicationContext context) {
+        return new StoreChecks(context);
     }
 
     @Bean

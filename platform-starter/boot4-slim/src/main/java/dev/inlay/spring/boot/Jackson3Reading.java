@@ -152,6 +152,12 @@ final class Jackson3Reading extends SimpleModule {
 
         @Override
         public Object deserialize(JsonParser json, DeserializationContext context) {
+            Class<?> ofConstant = json.hasToken(JsonToken.VALUE_STRING)
+                    ? SealedTypes.findEnum(type.getRawClass(), json.getString())
+                    : null;
+            if (ofConstant != null) {
+                return context.readValue(json, ofConstant);
+            }
             String name = null;
             TokenBuffer others = context.bufferForInputBuffering(json);
             others.writeStartObject();

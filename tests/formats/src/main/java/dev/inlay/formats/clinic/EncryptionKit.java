@@ -3,6 +3,7 @@ package dev.inlay.formats.clinic;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.inlay.internal.encryption.AesKey;
 import dev.inlay.job.BlockingJobClient;
 import dev.inlay.job.TaskState;
 import dev.inlay.state.BlockingStateClient;
@@ -75,7 +76,14 @@ public abstract class EncryptionKit {
         Stores stores = create(home);
         dumpAfterWork(home, stores, "--inlay.encryption.key=" + KEY);
 
-        try (RunningClinic keyless = start(home, stores, 1, true)) {
+        String fingerprint = AesKey.of(KEY).fingerprint();
+        for (String mistake : List.of("--inlay.encryption.events=true", "--inlay.encryption.key=" + NEXT_KEY)) {
+            assertThatThrownBy(() -> start(home, stores, 1, true, mistake))
+                    .hasStackTraceContaining("inlay.encryption.lost-keys=" + fingerprint);
+        }
+
+        // Behaves like an instance that was already running when the others got the key.
+        try (RunningClinic keyless = start(home, stores, 1, true, "--inlay.encryption.lost-keys=" + fingerprint)) {
             Stream.<Runnable>of(
                             () -> keyless.bean(BlockingStateClient.class).get("chart", String.class),
                             () -> keyless.patient().diagnosis(),

@@ -21,16 +21,16 @@ class ApplicationKeysTests {
         "0f0f0f, has no valid key"
     })
     void an_invalid_key_is_refused_without_being_shown(String key, String problem) {
-        assertThatThrownBy(() -> ApplicationKeys.of(new EncryptionProperties(key, List.of(), true)))
+        assertThatThrownBy(() -> ApplicationKeys.of(new EncryptionProperties(key, List.of(), List.of(), true)))
                 .hasMessageContainingAll("inlay.encryption.key", problem, "openssl rand -hex 32")
                 .hasMessageNotContainingAny("horse", "0f0f");
-        assertThatThrownBy(() -> ApplicationKeys.of(new EncryptionProperties(KEY, List.of(key), true)))
+        assertThatThrownBy(() -> ApplicationKeys.of(new EncryptionProperties(KEY, List.of(key), List.of(), true)))
                 .hasMessageContainingAll("inlay.encryption.other-keys", problem);
     }
 
     @Test
     void a_key_from_a_file_may_end_with_a_line_break_and_is_never_printed() {
-        EncryptionProperties properties = new EncryptionProperties(KEY + "\r\n", List.of(KEY), true);
+        EncryptionProperties properties = new EncryptionProperties(KEY + "\r\n", List.of(KEY), List.of(), true);
 
         assertThat(ApplicationKeys.of(properties).encrypts()).isTrue();
         assertThat(properties + " " + ApplicationKeys.of(properties)).doesNotContain("0f0f0f0f0f");

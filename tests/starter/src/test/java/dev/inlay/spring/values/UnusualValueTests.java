@@ -6,7 +6,9 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.fasterxml.jackson.annotation.JsonAutoDetect;
 import com.fasterxml.jackson.annotation.JsonAutoDetect.Visibility;
+import com.fasterxml.jackson.annotation.JsonSubTypes;
 import dev.inlay.actor.Actor;
+import dev.inlay.actor.ActorClient;
 import dev.inlay.actor.ActorKey;
 import dev.inlay.actor.ActorState;
 import dev.inlay.actor.BlockingActorClient;
@@ -37,6 +39,9 @@ class UnusualValueTests {
 
     @Autowired
     BlockingActorClient actors;
+
+    @Autowired
+    ActorClient proxies;
 
     @Autowired
     BlockingWorkflowClient workflows;
@@ -103,6 +108,69 @@ class UnusualValueTests {
         OpenBox<Line> read = state.get("open", new TypeRef<OpenBox<Line>>() {}).orElseThrow();
         assertThat(read.content).isEqualTo(box.content);
         assertThat(read.version).isEqualTo(2);
+    }
+
+    @JsonSubTypes(@JsonSubTypes.Type(value = CreditCard.class, name = "Card"))
+    sealed interface Pay {}
+
+    record CreditCard(String number) implements Pay {}
+
+    enum Free implements Pay {
+        STAFF
+    }
+
+    record Bill(List<Pay> pays) {}
+
+    @Workflow("Paying")
+    static class Paying {
+
+        @Run
+        public Bill run(Bill bill) {
+            return bill;
+        }
+    }
+
+    @Test
+    void an_enum_in_a_sealed_type_comes_back() {
+        Bill bill = new Bill(List.of(new CreditCard("4711"), Free.STAFF));
+        state.saveAll(Map.of("bill", bill, "pay", Free.STAFF));
+
+        assertThat(state.get("bill", Bill.class)).contains(bill);
+        assertThat(state.get("pay", Pay.class)).contains(Free.STAFF);
+        assertThat(workflows.result(workflows.start(Paying.class, "paying", paying -> paying.run(bill)), Bill.class))
+                .isEqualTo(bill);
+    }
+
+    @Test
+    void a_renamed_class_of_a_sealed_type_is_read_with_the_cure_of_the_message() {
+        state.saveAll(Map.of("card", Map.of("number", "4711", "@subtype", "Card"), "cash", Map.of("@subtype", "Cash")));
+
+        assertThat(state.get("card", Pay.class)).contains(new CreditCard("4711"));
+        assertThatThrownBy(() -> state.get("cash", Pay.class)).hasMessageContaining("@JsonSubTypes");
+    }
+
+    interface Notebook {
+        void note(Map<String, Object> attributes);
+    }
+
+    @Actor("Notebook")
+    static class NotebookActor implements Notebook {
+
+        @Override
+        public void note(Map<String, Object> attributes) {}
+    }
+
+    @Test
+    void a_map_of_objects_comes_back_whole_or_is_refused() {
+        Map<String, Object> whole = Map.of("name", "tea", "price", new BigDecimal("19.90"), "tags", List.of(1, "a"));
+        state.save("attributes", whole);
+        assertThat(state.get("attributes", new TypeRef<Map<String, Object>>() {}))
+                .contains(whole);
+
+        Map<String, Object> lossy = Map.of("name", "tea", "id", 5L);
+        assertThatThrownBy(() -> state.save("attributes", lossy)).hasMessageContaining("is sent as Long");
+        assertThatThrownBy(() -> proxies.proxy(Notebook.class, "ann").note(lossy))
+                .hasMessageContaining("is sent as Long");
     }
 
     record Folder(String name, Folder child, List<Folder> links) {}

@@ -9,9 +9,6 @@ import dev.inlay.workflow.Activities;
 import dev.inlay.workflow.AllowNondeterminism;
 import dev.inlay.workflow.InvalidWorkflowException;
 import dev.inlay.workflow.Query;
-import dev.inlay.workflow.Run;
-import dev.inlay.workflow.Signal;
-import dev.inlay.workflow.Update;
 import dev.inlay.workflow.internal.typed.declaration.Findings;
 import java.lang.reflect.Executable;
 import java.lang.reflect.Modifier;
@@ -30,7 +27,6 @@ import org.slf4j.LoggerFactory;
 import org.springframework.beans.factory.ListableBeanFactory;
 import org.springframework.beans.factory.annotation.Autowired;
 import org.springframework.beans.factory.annotation.Value;
-import org.springframework.core.ResolvableType;
 import org.springframework.core.annotation.MergedAnnotations;
 import org.springframework.util.ReflectionUtils;
 
@@ -94,27 +90,6 @@ final class WorkflowClassCheck {
                 .filter(parameter -> parameter.isAnnotationPresent(Activities.class));
     }
 
-    /** JSON has neither the lazy collections of an entity nor, often, its other ones. */
-    private static void warnOfEntities(Class<?> workflow) {
-        Stream.concat(
-                        Stream.of(workflow.getDeclaredMethods())
-                                .filter(method -> method.isAnnotationPresent(Run.class)
-                                        || method.isAnnotationPresent(Signal.class)
-                                        || method.isAnnotationPresent(Update.class)),
-                        activitiesOf(workflow).flatMap(type -> Stream.of(type.getMethods())))
-                .flatMap(method -> Stream.concat(
-                        Stream.of(method.getGenericReturnType()), Stream.of(method.getGenericParameterTypes())))
-                .map(ResolvableType::forType)
-                .flatMap(type -> Stream.concat(Stream.of(type), Stream.of(type.getGenerics())))
-                .map(ResolvableType::toClass)
-                .filter(type -> MergedAnnotations.from(type).isPresent("jakarta.persistence.Entity"))
-                .distinct()
-                .forEach(entity -> LOG.warn(
-                        "The workflow {} or one of its activities stores the JPA entity {} as JSON, which can lose its relations (cure: pass its id, or a record)",
-                        workflow.getName(),
-                        entity.getSimpleName()));
-    }
-
     /** Also reports the code that would be ignored. */
     static void checkAll(List<Class<?>> workflows, ListableBeanFactory beans) {
         IgnoredAnnotations annotations = new IgnoredAnnotations(beans);
@@ -141,7 +116,6 @@ final class WorkflowClassCheck {
                                 + " as parameters of the constructor; an activity can return a setting)");
             }
         });
-        warnOfEntities(type);
         List<String> findings = findings(type);
         if (!findings.isEmpty()) {
             throw new InvalidWorkflowException(

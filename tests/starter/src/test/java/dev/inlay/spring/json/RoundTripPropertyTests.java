@@ -214,7 +214,7 @@ class RoundTripPropertyTests {
 
         state.save("list", payments);
         state.save("page", new TypedValue<>(new Page<>(payments), PAGE));
-        state.save("mixed", Map.of("number", 7, "payments", payments, "tip", tip));
+        state.save("mixed", new Receipt(7, payments, tip));
 
         assertThat(state.get("list", LIST)).contains(payments);
         assertThat(state.get("page", PAGE)).contains(new Page<>(payments));

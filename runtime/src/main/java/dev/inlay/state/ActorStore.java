@@ -91,7 +91,7 @@ public final class ActorStore {
         @Override
         public @Nullable Keyring ifKnown() {
             ComponentHandle<StateStore> store = find();
-            if (store == null) {
+            if (store == null || (components.applicationKeys().isEmpty() && !ValueCipher.hasOwnKey(store.context()))) {
                 return components.applicationKeys();
             }
             return ValueCipher.hasOwnKey(store.context()) && store.ifReady() == null

@@ -14,7 +14,7 @@ import dev.inlay.component.ComponentMetadata;
 import dev.inlay.component.ComponentStatus;
 import dev.inlay.component.ResourceValueResolver;
 import dev.inlay.health.Readiness;
-import dev.inlay.internal.encryption.KeySource;
+import dev.inlay.internal.encryption.Keyring;
 import dev.inlay.job.JobSchedulers;
 import dev.inlay.message.InvokeRequest;
 import dev.inlay.message.InvokeResponse;
@@ -72,7 +72,7 @@ final class SimulatedInstance implements ActorHost {
                                         () -> new PeerAddress("127.0.0.1", 0),
                                         readiness),
                                 1 << 20,
-                                KeySource.NONE),
+                                Keyring.NONE),
                         NoSettings.INSTANCE);
         client(ActorRegistry.class)
                 .register(List.of(new ActorType(TYPE, Duration.ofMinutes(10), Duration.ofSeconds(2), 0)), this);

@@ -6,7 +6,7 @@ import dev.inlay.component.AppIdentity;
 import dev.inlay.component.ComponentLookup;
 import dev.inlay.component.ResourceValueResolver;
 import dev.inlay.health.Readiness;
-import dev.inlay.internal.encryption.KeySource;
+import dev.inlay.internal.encryption.Keyring;
 import dev.inlay.job.JobSchedulers;
 import dev.inlay.message.InvokeRequest;
 import dev.inlay.message.InvokeResponse;
@@ -61,7 +61,7 @@ public final class TestBlocks {
                         () -> new PeerAddress("127.0.0.1", 0),
                         new Readiness()),
                 4 << 20,
-                KeySource.NONE);
+                Keyring.NONE);
     }
 
     private static final class NoOtherInstances implements OutgoingActorCalls {

@@ -50,7 +50,7 @@ final class ReaderShape {
     @SuppressWarnings("ReferenceEquality") // That is how the mark is recognised.
     ReaderShape(Shape shape) {
         this.shape = shape;
-        this.isCutOff = shape == Shapes.CUT_OFF;
+        this.isCutOff = shape == Shape.CUT_OFF;
         this.isWholeNumber = shape instanceof Shape.Scalar scalar && WHOLE_NUMBERS.contains(scalar.type());
         this.isPrimitive = shape instanceof Shape.Scalar scalar
                 && Character.isLowerCase(scalar.type().charAt(0));

@@ -10,6 +10,9 @@ sealed interface Shape {
 
     Shape ANY = new Any();
 
+    /** Equal to {@link #ANY}, and told from it by identity: the type has a shape here, but a limit was reached. */
+    Shape CUT_OFF = new Any();
+
     /** Nothing is known of it, so it differs from no other shape. */
     record Any() implements Shape {}
 

@@ -32,9 +32,6 @@ final class Shapes {
 
     private static final int MAX_DEPTH = 12;
 
-    /** Equal to {@link Shape#ANY}, and told from it by identity: the type has a shape here, but a limit was reached. */
-    static final Shape CUT_OFF = new Shape.Any();
-
     private final JsonCodec codec;
     private final Map<Type, TypeOutline> outlines = new ConcurrentHashMap<>();
     private final Map<Class<?>, Shape> enums = new ConcurrentHashMap<>();
@@ -57,11 +54,11 @@ final class Shapes {
         }
     }
 
-    /** Repeats a type that contains itself down to the greatest depth, unless the shape gets too large. Has {@link #CUT_OFF} where it ends early. */
+    /** Repeats a type that contains itself down to the greatest depth, unless the shape gets too large. Has {@link Shape#CUT_OFF} where it ends early. */
     Shape unrolled(Type type) {
-        Walk walk = new Walk(CUT_OFF, true);
+        Walk walk = new Walk(Shape.CUT_OFF, true);
         Shape shape = walk.of(type, MAX_DEPTH);
-        return walk.nodes <= MAX_NODES ? shape : of(type, CUT_OFF);
+        return walk.nodes <= MAX_NODES ? shape : of(type, Shape.CUT_OFF);
     }
 
     /** Has no limit, but only the parts that these values have. So it is as deep as they are. */

@@ -8,22 +8,6 @@ import reactor.core.publisher.Mono;
 /** Gives the keys of an application, which may have to be read from a secret store first. Thread-safe. */
 public interface KeySource {
 
-    KeySource NONE = of(Keyring.NONE);
-
-    static KeySource of(Keyring keys) {
-        return new KeySource() {
-            @Override
-            public Keyring ifKnown() {
-                return keys;
-            }
-
-            @Override
-            public Mono<Keyring> whenKnown() {
-                return Mono.just(keys);
-            }
-        };
-    }
-
     /** Null while the keys are being read. */
     @Nullable Keyring ifKnown();
 

@@ -4,6 +4,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
+import reactor.core.publisher.Mono;
 
 /**
  * The keys of an application. Each value shows whether it is encrypted and with which key, so values from before the first key and from
@@ -12,7 +13,7 @@ import org.jspecify.annotations.Nullable;
  * @param primary encrypts; null to write plain values
  * @param all decrypt, and include the primary key
  */
-public record Keyring(@Nullable AesKey primary, List<AesKey> all) {
+public record Keyring(@Nullable AesKey primary, List<AesKey> all) implements KeySource {
 
     public static final Keyring NONE = new Keyring(null, List.of());
 
@@ -20,6 +21,16 @@ public record Keyring(@Nullable AesKey primary, List<AesKey> all) {
         return new Keyring(
                 primary,
                 Stream.concat(Stream.ofNullable(primary), others.stream()).toList());
+    }
+
+    @Override
+    public Keyring ifKnown() {
+        return this;
+    }
+
+    @Override
+    public Mono<Keyring> whenKnown() {
+        return Mono.just(this);
     }
 
     public boolean encrypts() {

@@ -16,7 +16,7 @@ import dev.inlay.component.ComponentStatus;
 import dev.inlay.component.ResourceValueResolver;
 import dev.inlay.health.Readiness;
 import dev.inlay.internal.contract.Contracts;
-import dev.inlay.internal.encryption.KeySource;
+import dev.inlay.internal.encryption.Keyring;
 import dev.inlay.peer.OutgoingActorCalls;
 import dev.inlay.peer.PeerAddress;
 import dev.inlay.protocol.internal.workflow.WorkItem;
@@ -77,7 +77,7 @@ final class LabInstance implements BlockClients, ComponentLookup, ComponentHandl
                         () -> new PeerAddress("127.0.0.1", 0),
                         new Readiness()),
                 lab.maxBodySize,
-                KeySource.NONE);
+                Keyring.NONE);
         this.actors = new ActorBlock().create(context, NoSettings.INSTANCE);
         actors.startInbound().subscribe();
         this.workflows = new LazyWorkflows(context, settings);

@@ -5,7 +5,6 @@ import dev.inlay.internal.encryption.AesKey;
 import dev.inlay.internal.encryption.Keyring;
 import dev.inlay.spring.EncryptionProperties;
 import java.util.List;
-import java.util.stream.Stream;
 
 /**
  * Keeps an instance from starting without the key that its application has last written with. The instance could not read the data, and
@@ -31,9 +30,8 @@ final class KeyCheck {
                                 + ". The data that it has encrypted then stays unreadable.");
             }
         }
-        List<String> current = Stream.ofNullable(ApplicationKeys.of(properties).primary())
-                .map(AesKey::fingerprint)
-                .toList();
+        AesKey primary = ApplicationKeys.of(properties).primary();
+        List<String> current = primary == null ? List.of() : List.of(primary.fingerprint());
         if (!current.equals(last)) {
             records.write(name, current);
         }

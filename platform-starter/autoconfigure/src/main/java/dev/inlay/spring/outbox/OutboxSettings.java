@@ -2,6 +2,7 @@ package dev.inlay.spring.outbox;
 
 import dev.inlay.annotation.InternalApi;
 import dev.inlay.internal.encryption.KeySource;
+import dev.inlay.internal.encryption.Keyring;
 import java.time.Duration;
 import java.util.function.BooleanSupplier;
 import java.util.function.Predicate;
@@ -38,7 +39,7 @@ public record OutboxSettings(
             Duration pollInterval,
             Predicate<String> isInMemory,
             BooleanSupplier mayRelay) {
-        this(app, table, mayCreateTables, pollInterval, isInMemory, mayRelay, false, () -> {}, KeySource.NONE);
+        this(app, table, mayCreateTables, pollInterval, isInMemory, mayRelay, false, () -> {}, Keyring.NONE);
     }
 
     public OutboxSettings(

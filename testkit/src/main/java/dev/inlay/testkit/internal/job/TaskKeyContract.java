@@ -292,7 +292,7 @@ public abstract class TaskKeyContract extends TaskSearchContract {
     }
 
     private void encrypt() {
-        KeySource keys = KeySource.of(Keyring.of(AesKey.of("0f".repeat(32)), List.of()));
+        KeySource keys = Keyring.of(AesKey.of("0f".repeat(32)), List.of());
         schedulerOfShop = real -> new EncryptingScheduler(real, keys);
     }
 

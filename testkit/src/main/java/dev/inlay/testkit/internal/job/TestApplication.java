@@ -10,7 +10,7 @@ import dev.inlay.internal.call.MethodInvoker;
 import dev.inlay.internal.call.SupervisedRun;
 import dev.inlay.internal.concurrent.Limiter;
 import dev.inlay.internal.concurrent.QueueLimit;
-import dev.inlay.internal.encryption.KeySource;
+import dev.inlay.internal.encryption.Keyring;
 import dev.inlay.job.JobBlock;
 import dev.inlay.job.JobContext;
 import dev.inlay.job.internal.run.JobDefinition;
@@ -65,7 +65,7 @@ final class TestApplication {
                                 scheduler,
                                 null,
                                 0,
-                                KeySource.NONE),
+                                Keyring.NONE),
                         NoSettings.INSTANCE);
     }
 

@@ -21,7 +21,7 @@ import dev.inlay.component.ComponentHandle;
 import dev.inlay.component.ComponentRegistry;
 import dev.inlay.component.ResourceValueResolver;
 import dev.inlay.health.Readiness;
-import dev.inlay.internal.encryption.KeySource;
+import dev.inlay.internal.encryption.Keyring;
 import dev.inlay.job.JobSchedulers;
 import dev.inlay.metadata.MetadataClient;
 import dev.inlay.metadata.RuntimeMetadata;
@@ -189,7 +189,7 @@ final class EmbeddedTarget implements ApiTarget {
                                 () -> new PeerAddress(host.address(), 0),
                                 new Readiness()),
                         setup.options.maxBodySize(),
-                        KeySource.NONE));
+                        Keyring.NONE));
         GrpcProxy proxy = new GrpcProxy(app, () -> channel, transport, resolution, ResiliencyPolicies.none(), TIME);
         internal = new PeerServer(
                 app,

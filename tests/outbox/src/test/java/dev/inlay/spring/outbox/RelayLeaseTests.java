@@ -2,7 +2,7 @@ package dev.inlay.spring.outbox;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.inlay.internal.encryption.KeySource;
+import dev.inlay.internal.encryption.Keyring;
 import dev.inlay.time.TimeSource;
 import java.time.Duration;
 import java.util.UUID;
@@ -38,7 +38,7 @@ class RelayLeaseTests {
                         () -> true,
                         isStandalone,
                         count,
-                        KeySource.NONE),
+                        Keyring.NONE),
                 TimeSource.of(clock));
         lease.renew().block(LIMIT);
         return lease;

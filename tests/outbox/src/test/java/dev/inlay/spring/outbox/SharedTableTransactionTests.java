@@ -6,7 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import com.example.runs.Instance;
 import com.example.runs.Server;
 import com.zaxxer.hikari.HikariDataSource;
-import dev.inlay.internal.encryption.KeySource;
+import dev.inlay.internal.encryption.Keyring;
 import dev.inlay.message.MessageHeaders;
 import dev.inlay.pubsub.BrokerMessage;
 import dev.inlay.pubsub.PublishRequest;
@@ -68,7 +68,7 @@ class SharedTableTransactionTests {
         database = new JdbcDatabase(pool, false, true);
         outbox = new OutboxTable(database, SETTINGS);
         inbox = new InboxTable(database, "shop", "inlay_inbox", true, Duration.ofDays(7), time);
-        activities = new ActivityTable(database, "shop", true, KeySource.NONE, time);
+        activities = new ActivityTable(database, "shop", true, Keyring.NONE, time);
         run(outbox.initialize().then(inbox.start()).then(activities.start()));
     }
 

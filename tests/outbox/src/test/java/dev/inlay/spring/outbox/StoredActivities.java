@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import dev.inlay.formats.Fixture;
-import dev.inlay.internal.encryption.KeySource;
+import dev.inlay.internal.encryption.Keyring;
 import dev.inlay.internal.format.NewerFormatException;
 import dev.inlay.time.TimeSource;
 import java.io.IOException;
@@ -67,7 +67,7 @@ final class StoredActivities {
     }
 
     private ActivityTable table(SqlDatabase database) {
-        return new ActivityTable(database, "shop", false, KeySource.NONE, TimeSource.of(clock));
+        return new ActivityTable(database, "shop", false, Keyring.NONE, TimeSource.of(clock));
     }
 
     private @Nullable String attempt(ActivityTable table, String key, int taskId) {

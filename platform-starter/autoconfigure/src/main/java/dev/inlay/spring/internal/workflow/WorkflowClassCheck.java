@@ -22,8 +22,6 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 import org.springframework.beans.factory.ListableBeanFactory;
 import org.springframework.beans.factory.annotation.Autowired;
 import org.springframework.beans.factory.annotation.Value;
@@ -32,8 +30,6 @@ import org.springframework.util.ReflectionUtils;
 
 /** Finds at the start what would make the replay of a workflow differ from its first run. It reads the class and its superclasses, with their lambdas. */
 final class WorkflowClassCheck {
-
-    private static final Logger LOG = LoggerFactory.getLogger(WorkflowClassCheck.class);
 
     /** What to use instead, by the patterns of methods. */
     private static final Map<Pattern, String> CURES = Map.of(

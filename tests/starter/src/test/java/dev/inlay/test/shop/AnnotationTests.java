@@ -135,7 +135,8 @@ class AnnotationTests {
                         name -> !name.matches(
                                 ".*Inlay(Api|Endpoint|Health|Kubernetes|LostConnection|Management|Serving|Shutdown|WebServer)AutoConfiguration"))
                 .isNotEmpty()
-                .isSubsetOf(
-                        ImportCandidates.load(AutoConfigureInlay.class, classes).getCandidates());
+                .isSubsetOf(ImportCandidates.load(AutoConfigureInlay.class, classes).getCandidates().stream()
+                        .map(name -> name.replace("optional:", ""))
+                        .toList());
     }
 }

@@ -4,8 +4,10 @@ import dev.inlay.formats.clinic.EncryptionKit;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.UUID;
+import org.junit.jupiter.api.Tag;
 
 /** The default files of a single instance, with the outbox in H2. */
+@Tag("slow")
 class SqliteEncryptionTests extends EncryptionKit {
 
     @Override

@@ -12,7 +12,6 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.Stream;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
@@ -58,7 +57,6 @@ public abstract class EncryptionKit {
 
     /** Also shows that the search of a dump finds each payload. */
     @Test
-    @Tag("slow")
     void the_first_key_leaves_plain_data_readable(@TempDir Path home) throws Exception {
         Stores stores = create(home);
 
@@ -70,7 +68,6 @@ public abstract class EncryptionKit {
     }
 
     @Test
-    @Tag("slow")
     void an_instance_without_the_key_refuses_and_keeps_everything(@TempDir Path home, CapturedOutput log)
             throws Exception {
         Stores stores = create(home);

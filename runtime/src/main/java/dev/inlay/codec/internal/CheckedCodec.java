@@ -63,10 +63,9 @@ public final class CheckedCodec implements JsonCodec, CodecVariants {
             return application.encode(value, type);
         }
         Type readAs = typeOfReader(value, type);
-        if (readAs == null && !isMessage && type == Object.class && isMixed(value)) {
-            return trips.withReadableNumbers(asObjects(value), value.getClass());
-        } else if (readAs == null) {
-            JsonCodec writer = trips.codec(writerOfParts(value, new IdentityHashMap<>(4), 0));
+        if (readAs == null) {
+            Walk walk = new Walk(new IdentityHashMap<>(4), !isMessage && type == Object.class);
+            JsonCodec writer = trips.codec(writerOfParts(value, walk, 0));
             return trips.withReadableNumbers(writer.encode(value, type), value.getClass());
         }
         return isTrusted(value, readAs)
@@ -74,11 +73,16 @@ public final class CheckedCodec implements JsonCodec, CodecVariants {
                 : checked(value, readAs).json();
     }
 
+    /**
+     * One pass over the parts of a value.
+     *
+     * @param isUndeclared whether nothing says as which type this application reads the value
+     */
+    private record Walk(IdentityHashMap<Object, Object> visited, boolean isUndeclared) {}
+
     /** Whether a text, a number or a flag stands beside something else, so that the reader can only ask for {@code Object}. */
-    private static boolean isMixed(Object container) {
-        Collection<? extends @Nullable Object> elements = elementsOf(container);
-        return elements != null
-                && elements.stream()
+    private static boolean isMixed(Collection<? extends @Nullable Object> elements) {
+        return elements.stream()
                         .anyMatch(each -> each instanceof String || each instanceof Number || each instanceof Boolean)
                 && elements.stream()
                                 .filter(Objects::nonNull)
@@ -89,20 +93,15 @@ public final class CheckedCodec implements JsonCodec, CodecVariants {
                         > 1;
     }
 
-    private byte[] asObjects(Object container) {
-        Variant needed = writerOfParts(container, new IdentityHashMap<>(4), 0);
-        for (Object element : Objects.requireNonNull(elementsOf(container))) {
-            if (element != null
-                    && !(element instanceof String || element instanceof Integer || element instanceof Boolean)) {
-                Draft draft = trips.inFormatOfMapper(element, Object.class);
-                if (draft.loss() != null) {
-                    throw RoundTrips.refusal(
-                            container instanceof Map ? Map.class : Collection.class, "[]" + draft.loss());
-                }
-                needed = later(needed, draft.writer());
-            }
+    private Variant writerAsObject(Object element, Object container) {
+        if (element instanceof Integer || element instanceof Boolean) {
+            return Variant.PLAIN;
         }
-        return trips.codec(needed).encode(container, Object.class);
+        Draft draft = trips.inFormatOfMapper(element, Object.class);
+        if (draft.loss() != null) {
+            throw RoundTrips.refusal(container instanceof Map ? Map.class : Collection.class, "[]" + draft.loss());
+        }
+        return draft.writer();
     }
 
     /** Null if only the reader knows the types of the value's parts. */
@@ -173,14 +172,14 @@ public final class CheckedCodec implements JsonCodec, CodecVariants {
     }
 
     /** Checks each part as an object of its own class, and returns the variant that all parts need. The mapper reports a cycle. */
-    private Variant writerOfParts(Object container, IdentityHashMap<Object, Object> visited, int depth) {
+    private Variant writerOfParts(Object container, Walk walk, int depth) {
         Variant needed = Variant.PLAIN;
-        if (depth == MAX_DEPTH || visited.put(container, container) != null) {
+        if (depth == MAX_DEPTH || walk.visited().put(container, container) != null) {
             return needed;
         }
         Collection<? extends @Nullable Object> elements = elementsOf(container);
         if (elements == null) {
-            return writerOfFields(container, visited, depth);
+            return writerOfFields(container, walk, depth);
         }
         if (container instanceof Map<?, ?> map) {
             for (Object key : map.keySet()) {
@@ -193,16 +192,18 @@ public final class CheckedCodec implements JsonCodec, CodecVariants {
                 }
             }
         }
+        boolean isReadAsObjects = walk.isUndeclared() && isMixed(elements);
         for (Object element : elements) {
             if (element != null && !(element instanceof String) && !ValueComparison.isLazy(element)) {
-                needed = later(needed, writerOf(element, visited, depth));
+                needed = later(
+                        needed, isReadAsObjects ? writerAsObject(element, container) : writerOf(element, walk, depth));
             }
         }
         return needed;
     }
 
     /** For a generic class: only the fields of its type parameters have no declared type. */
-    private Variant writerOfFields(Object owner, IdentityHashMap<Object, Object> visited, int depth) {
+    private Variant writerOfFields(Object owner, Walk walk, int depth) {
         Variant needed = Variant.PLAIN;
         List<ValueField> fields = isCustomized(owner.getClass()) ? List.of() : ValueField.allOf(owner.getClass());
         if (fields.stream().anyMatch(ValueField::isHidden)) {
@@ -214,7 +215,7 @@ public final class CheckedCodec implements JsonCodec, CodecVariants {
             if (value == null || ValueComparison.isLazy(value)) {
                 continue;
             } else if (hasVariable(declared) || each.field().getAnnotations().length > 0) {
-                needed = later(needed, writerOf(value, visited, depth));
+                needed = later(needed, writerOf(value, walk, depth));
             } else if (!isTrusted(value, declared)) {
                 needed = later(needed, checked(value, declared).writer());
             }
@@ -283,10 +284,10 @@ public final class CheckedCodec implements JsonCodec, CodecVariants {
         }
     }
 
-    private Variant writerOf(Object part, IdentityHashMap<Object, Object> visited, int depth) {
+    private Variant writerOf(Object part, Walk walk, int depth) {
         Type type = ownType(part);
         if (type == null) {
-            return writerOfParts(part, visited, depth + 1);
+            return writerOfParts(part, walk, depth + 1);
         } else if (part instanceof BigDecimal number && !MarkedDecimals.fitsDouble(number)) {
             return Variant.EXTENDED;
         }

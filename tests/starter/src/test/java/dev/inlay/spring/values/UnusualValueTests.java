@@ -168,7 +168,9 @@ class UnusualValueTests {
                 .contains(whole);
 
         Map<String, Object> lossy = Map.of("name", "tea", "id", 5L);
-        assertThatThrownBy(() -> state.save("attributes", lossy)).hasMessageContaining("is sent as Long");
+        for (Object value : List.of(lossy, List.of(lossy), Map.of("rows", List.of(lossy)))) {
+            assertThatThrownBy(() -> state.save("attributes", value)).hasMessageContaining("is sent as Long");
+        }
         assertThatThrownBy(() -> proxies.proxy(Notebook.class, "ann").note(lossy))
                 .hasMessageContaining("is sent as Long");
     }

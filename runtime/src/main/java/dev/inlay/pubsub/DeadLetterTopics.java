@@ -32,6 +32,7 @@ final class DeadLetterTopics implements RawTopicClient {
     private static final Duration PATIENCE = Duration.ofSeconds(1);
 
     private final BlockContext context;
+    private final EventCipher cipher;
     private final Supplier<List<Subscription>> subscriptions;
     private final Predicate<Subscription> isOfListeners;
 
@@ -40,7 +41,11 @@ final class DeadLetterTopics implements RawTopicClient {
 
     /** @param isOfListeners whether a subscription is one of this process, whose unreadable events any broker may keep */
     DeadLetterTopics(
-            BlockContext context, Supplier<List<Subscription>> subscriptions, Predicate<Subscription> isOfListeners) {
+            BlockContext context,
+            EventCipher cipher,
+            Supplier<List<Subscription>> subscriptions,
+            Predicate<Subscription> isOfListeners) {
+        this.cipher = cipher;
         this.isOfListeners = isOfListeners;
         this.context = context;
         this.subscriptions = subscriptions;
@@ -112,7 +117,7 @@ final class DeadLetterTopics implements RawTopicClient {
                                 handle.context(),
                                 format,
                                 letter -> isShared || format.isOwn(letter, all),
-                                new EventCipher(context.keys(), context.time()),
+                                cipher,
                                 context.time())));
     }
 

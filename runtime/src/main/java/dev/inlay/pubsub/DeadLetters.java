@@ -9,10 +9,9 @@ import dev.inlay.internal.deadletter.OwnDeadLetters;
 import dev.inlay.internal.deadletter.OwnDeadLetters.Place;
 import dev.inlay.internal.deadletter.UndeliverableException;
 import dev.inlay.internal.delivery.HandBackException;
-import dev.inlay.pubsub.internal.EventCipher;
+import dev.inlay.internal.encryption.Keyring;
 import dev.inlay.telemetry.internal.FailureListener;
 import java.time.Duration;
-import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -25,9 +24,6 @@ final class DeadLetters {
 
     /** Dapr's limit. It does not depend on the time that the delivery has taken. */
     static final Duration LIMIT = Duration.ofSeconds(30);
-
-    /** Every broker accepts the ciphertext of this many bytes. */
-    private static final int SMALLEST_LIMIT = 32 * 1024;
 
     private final Subscription subscription;
     private final DeadLetterFormat format;
@@ -116,18 +112,10 @@ final class DeadLetters {
 
     private Mono<Boolean> addToOwnTopic(
             ComponentHandle<MessageBroker> handle, MessageBroker broker, BrokerMessage message, String reason) {
-        BrokerMessage letter = format.letter(message, reason);
-        Function<BrokerMessage, Mono<Boolean>> add =
-                each -> ownTopic.add(broker, TopicScopes.prefix(handle.context()), each);
-        // A ciphertext is larger, so it can exceed the limit of a broker that has accepted the plain event.
-        boolean mayStayPlain = letter.data().length > SMALLEST_LIMIT
-                && OwnDeadLetters.placeOf(broker) != Place.TOPIC
-                && !handle.context().metadata().flag(EventCipher.FIELD);
         return publisher
                 .cipher()
-                .encrypt(letter)
-                .flatMap(encrypted -> add.apply(encrypted)
-                        .onErrorResume(_ -> mayStayPlain && !encrypted.equals(letter), _ -> add.apply(letter)))
+                .encrypt(format.letter(message, reason))
+                .flatMap(letter -> ownTopic.add(broker, TopicScopes.prefix(handle.context()), letter))
                 .doOnNext(isKept -> {
                     if (isKept) {
                         count();
@@ -165,7 +153,9 @@ final class DeadLetters {
     }
 
     private Mono<Void> notKept(MessageBroker broker, String reason, boolean waits) {
-        if (waits && broker.redelivers()) {
+        // A ciphertext is larger, so it can exceed the limit of a broker that has accepted the plain event.
+        boolean isEncrypted = context.keys().ifKnown() instanceof Keyring keys && keys.encrypts();
+        if ((waits || isEncrypted) && broker.redelivers()) {
             return Mono.error(new HandBackException(reason));
         } else if (OwnDeadLetters.placeOf(broker) == Place.SERVER) {
             return Mono.error(new UndeliverableException());

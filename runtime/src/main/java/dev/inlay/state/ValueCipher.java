@@ -113,7 +113,7 @@ final class ValueCipher {
     }
 
     ValueCipher acceptingPlainValues() {
-        return new ValueCipher(secrets, ofApplication, isMigrating, true);
+        return acceptsPlainValues ? this : new ValueCipher(secrets, ofApplication, isMigrating, true);
     }
 
     /** The keys for what is stored outside of the state store. */

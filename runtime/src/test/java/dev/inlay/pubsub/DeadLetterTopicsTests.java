@@ -8,6 +8,7 @@ import dev.inlay.block.TestBlocks;
 import dev.inlay.component.AppIdentity;
 import dev.inlay.error.InlayException;
 import dev.inlay.pubsub.RawTopicClient.Progress;
+import dev.inlay.pubsub.internal.EventCipher;
 import dev.inlay.time.TimeSource;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
@@ -40,7 +41,8 @@ class DeadLetterTopicsTests implements BrokerUnderTest {
     private final BlockContext context =
             TestBlocks.context(APP, this, null, TimeSource.of(VirtualTimeScheduler.create()));
 
-    private final RawTopicClient client = new DeadLetterTopics(context, () -> subscriptions, any -> false);
+    private final RawTopicClient client = new DeadLetterTopics(
+            context, new EventCipher(context.keys(), context.time()), () -> subscriptions, any -> false);
 
     private static Subscription subscription(String topic, String deadLetterTopic, Map<String, String> metadata) {
         return new Subscription("pubsub", topic, List.of(), deadLetterTopic, metadata, Subscription.Type.DECLARATIVE);

@@ -211,21 +211,21 @@ class UnreadEventTests extends PubsubFixture implements RuleDirectory {
     }
 
     @Test
-    void a_dead_letter_is_encrypted_unless_the_broker_then_refuses_its_size() throws IOException {
+    void a_dead_letter_is_encrypted_also_if_the_broker_then_refuses_its_size() throws IOException {
         keys = Keyring.of(AesKey.of("0f".repeat(32)), List.of());
         start("", "");
         String large = "{\"order\":3,\"method\":\"" + "W".repeat(MAX_MESSAGE * 9 / 10) + "\"}";
 
-        delivery(large).block(LIMIT);
+        assertThatThrownBy(() -> delivery(large).block(LIMIT)).hasMessageContaining("not authorized");
         delivery(WALLET).block(LIMIT);
 
         assertThat(published)
-                .map(letter -> Ciphertext.withFingerprint(letter.data()) != null)
-                .containsExactly(false, true);
+                .singleElement()
+                .satisfies(letter -> assertThat(letter.data()).asString().matches(Ciphertext.PATTERN));
         runtime().client(RawTopicClient.class).replay("pubsub", "payments").block(LIMIT);
         assertThat(published)
                 .map(BrokerMessage::data)
-                .containsExactly(message(large).data(), message(WALLET).data());
+                .containsExactly(message(WALLET).data());
     }
 
     @Test

@@ -7,6 +7,7 @@ import dev.inlay.internal.deadletter.DeadLetterMetadata;
 import dev.inlay.internal.delivery.HandBackException;
 import dev.inlay.internal.encryption.Ciphertext;
 import dev.inlay.internal.encryption.KeySource;
+import dev.inlay.internal.encryption.Keyring;
 import dev.inlay.internal.encryption.UndecryptableException;
 import dev.inlay.pubsub.BrokerMessage;
 import dev.inlay.time.TimeSource;
@@ -61,19 +62,21 @@ public final class EventCipher {
                         new IllegalArgumentException(
                                 broker.displayName() + " has " + FIELD
                                         + ", but the application has no key (cure: inlay.encryption.key, or the primaryEncryptionKey of the store for actors)"))
-                : encrypt(message).flatMap(publish));
+                : publish.apply(encrypt(message, keyring)));
     }
 
     /** Emits the message itself if the application has no key. */
     public Mono<BrokerMessage> encrypt(BrokerMessage message) {
-        return keys.use(keyring -> {
-            if (!keyring.encrypts()) {
-                return Mono.just(message);
-            }
-            BrokerMessage encrypted = with(message, keyring.encrypt(message.data()), keyring::encrypt);
-            encrypted.metadata().put(MARK, "true");
-            return Mono.just(encrypted);
-        });
+        return keys.use(keyring -> Mono.just(encrypt(message, keyring)));
+    }
+
+    private static BrokerMessage encrypt(BrokerMessage message, Keyring keyring) {
+        if (!keyring.encrypts()) {
+            return message;
+        }
+        BrokerMessage encrypted = with(message, keyring.encrypt(message.data()), keyring::encrypt);
+        encrypted.metadata().put(MARK, "true");
+        return encrypted;
     }
 
     /** Without its key, a message goes back to the broker: another instance may have the key, and this one may get it. */

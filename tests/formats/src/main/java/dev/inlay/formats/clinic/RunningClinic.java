@@ -148,6 +148,12 @@ public final class RunningClinic implements AutoCloseable {
         return requireNonNull(outbox);
     }
 
+    /** Enqueues a task and publishes an event for each payload. */
+    public void send(List<String> tasks, List<String> events) {
+        tasks.forEach(text -> bean(BlockingJobClient.class).enqueue(Reception.class, desk -> desk.bill(text)));
+        events.forEach(text -> bean(BlockingPublishClient.class).publish("pubsub", "arrivals", text));
+    }
+
     /** Reads each payload through the API that a user or the dashboard has for it, and lets all waiting work run. */
     public void assertAllPayloadsAreWhole() {
         BlockingJobClient jobs = bean(BlockingJobClient.class);

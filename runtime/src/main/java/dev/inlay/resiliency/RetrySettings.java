@@ -21,13 +21,16 @@ record RetrySettings(
 
     /** Whether a failure with this status is retried. Failures without a status always are. */
     boolean matches(@Nullable StatusCode status) {
-        if (status == null) {
-            return true;
-        }
-        return switch (status.protocol()) {
-            case HTTP -> httpStatusCodes.contains(status.code());
-            case GRPC -> grpcStatusCodes.contains(status.code());
-        };
+        return status == null || codesFor(status).contains(status.code());
+    }
+
+    /** Whether {@code matching} has a list for the protocol of this status. */
+    boolean hasListFor(StatusCode status) {
+        return !codesFor(status).equals(StatusCodeRanges.ALL);
+    }
+
+    private StatusCodeRanges codesFor(StatusCode status) {
+        return status.protocol() == StatusCode.Protocol.HTTP ? httpStatusCodes : grpcStatusCodes;
     }
 
     /** The first attempt and its retries. */

@@ -29,6 +29,8 @@ record TargetPolicy(
         TimeSource time)
         implements Policy {
 
+    private static final StatusCode UNREACHABLE = StatusCode.grpc(14);
+
     /** A retry policy with its Resilience4j instance. */
     record Retries(Retry instance, RetrySettings settings) {}
 
@@ -50,7 +52,7 @@ record TargetPolicy(
         if (breaker != null) {
             CountingBreaker circuitBreaker = breaker;
             Mono<T> inner = attempt;
-            attempt = Mono.defer(() -> throughBreaker(circuitBreaker, inner));
+            attempt = Mono.defer(() -> throughBreaker(circuitBreaker, inner, outcomes));
         }
         if (retry != null) {
             Retries retries = retry;
@@ -97,14 +99,31 @@ record TargetPolicy(
                 .onErrorMap(AttemptTimeoutException.class, e -> new OperationTimeoutException(operation, limit));
     }
 
-    private static <T> Mono<T> throughBreaker(CountingBreaker breaker, Mono<T> attempt) {
+    private <T> Mono<T> throughBreaker(CountingBreaker breaker, Mono<T> attempt, Outcomes<T> outcomes) {
         CountingBreaker.Call call = breaker.tryAcquire();
         if (call == null) {
             return Mono.error(new CircuitBreakerOpenException(breaker.name()));
         }
         return attempt.doOnSuccess(value -> call.succeeded())
-                .doOnError(call::failed)
+                .doOnError(error -> {
+                    if (isFailureOfTarget(error, outcomes)) {
+                        call.failed(error);
+                    } else {
+                        call.cancelled();
+                    }
+                })
                 .doOnCancel(call::cancelled);
+    }
+
+    private boolean isFailureOfTarget(Throwable error, Outcomes<?> outcomes) {
+        StatusCode status = error instanceof FailedValueException failed ? failed.status() : outcomes.statusOf(error);
+        if (status == null) {
+            return true;
+        } else if (retry == null || !retry.settings().hasListFor(status)) {
+            return !status.isMistakeOfCaller();
+        }
+        // A target that cannot be reached has failed, also if such calls are not to be repeated.
+        return retry.settings().matches(status) || status.equals(UNREACHABLE);
     }
 
     /** The cast is safe, because the exception wraps a value of the operation itself. */

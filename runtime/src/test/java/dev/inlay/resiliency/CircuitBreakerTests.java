@@ -16,6 +16,8 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import reactor.core.Disposable;
 import reactor.core.publisher.Mono;
 import reactor.core.publisher.Sinks;
@@ -30,6 +32,33 @@ class CircuitBreakerTests {
 
     private static Policy orders(ResiliencyFixture fixture) {
         return fixture.policies.forApp("orders", "neworder");
+    }
+
+    @ParameterizedTest
+    @CsvSource(textBlock = """
+            '', 422, CLOSED
+            '', 404, CLOSED
+            '', 429, OPEN
+            '', 503, OPEN
+            500-599, 429, CLOSED
+            500-502, 503, CLOSED
+            409, 409, OPEN
+            """)
+    void only_a_failure_of_the_target_counts(String matching, int status, State expected) {
+        ResiliencyFixture fixture = ResiliencyFixture.of("""
+                policies:
+                  circuitBreakers: {cb: {trip: consecutiveFailures > 0}}
+                  retries: {once: {maxRetries: 0, matching: {httpStatusCodes: "%s"}}}
+                targets: {apps: {orders: {circuitBreaker: cb, retry: once}}}""".formatted(matching));
+
+        fixture.run(orders(fixture), () -> Mono.just(status), new Outcomes<>() {
+            @Override
+            public StatusCode failureOf(Integer answer) {
+                return StatusCode.http(answer);
+            }
+        });
+
+        assertThat(breaker(fixture).getState()).isEqualTo(expected);
     }
 
     private static CircuitBreaker breaker(ResiliencyFixture fixture) {
@@ -122,9 +151,11 @@ class CircuitBreakerTests {
         fixture.advance(Duration.ofMinutes(5));
 
         assertThat(call.attempts).hasValue(2);
-        assertThat(outcome.errors).singleElement().satisfies(error -> assertThat(error)
-                .isInstanceOf(CircuitBreakerOpenException.class)
-                .hasMessageContaining("app:orders:neworder"));
+        assertThat(outcome.errors)
+                .singleElement()
+                .satisfies(error -> assertThat(error)
+                        .isInstanceOf(CircuitBreakerOpenException.class)
+                        .hasMessageContaining("app:orders:neworder"));
         assertThat(breaker(fixture).getMetrics().getNumberOfNotPermittedCalls()).isEqualTo(1);
     }
 

@@ -186,6 +186,14 @@ final class ActiveActors {
         return Handoff.fromCaller(actor.end(), time.detachedScheduler()).then(Mono.error(ActorMovedException::new));
     }
 
+    /** Completes when the turns of an actor that is being deactivated are over; at once for any other actor. */
+    Mono<Void> lastTurnEnded(ActorKey key) {
+        ActiveActor actor = actors.get(key);
+        return actor != null && actor.isEnding() && actor.hasTurns()
+                ? Handoff.fromCaller(actor.calls().close(), time.detachedScheduler())
+                : Mono.empty();
+    }
+
     /** The turn is given on the thread of the previous caller. */
     private Mono<Void> awaitTurn(ActiveActor actor, Call call, Mono<Void> start) {
         // The timeout of a policy has not freed the actor, so it must end the wait, too.
@@ -391,8 +399,10 @@ final class ActiveActors {
 
     /** Completes when the calls have ended that run or wait now. Later calls are still made. Never fails. */
     Mono<Void> callsEnded() {
-        return forAll(actors.keySet(), key -> call(key, Call.TRIGGER, () -> true, actor -> Mono.<Void>empty())
-                .onErrorComplete());
+        return forAll(
+                actors.keySet(),
+                key -> call(key, Call.TRIGGER, () -> true, actor -> Mono.<Void>empty())
+                        .onErrorComplete());
     }
 
     /** Completes when the actors that are being deactivated have ended, however long that takes. Never fails. */

@@ -34,6 +34,7 @@ import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Supplier;
+import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -85,6 +86,7 @@ final class ActorRouter implements IncomingActorCalls, RuntimeActorCalls {
     private final BooleanSupplier canAppear;
     private final TimeSource time;
     private final TriggerSlots slots;
+    private final DueReminders dueReminders;
     private final ActorBudget callBudget;
     private final ActorBudget timerBudget = ActorBudget.ofHeap("timers");
     private @Nullable ActorStreams streams;
@@ -127,6 +129,7 @@ final class ActorRouter implements IncomingActorCalls, RuntimeActorCalls {
             ActorBudget callBudget) {
         this.callBudget = callBudget;
         this.slots = new TriggerSlots(time);
+        this.dueReminders = new DueReminders(time);
         this.placement = placement;
         this.applications = new ActorApplications(placement, ownAppId);
         this.actors = actors;
@@ -142,21 +145,27 @@ final class ActorRouter implements IncomingActorCalls, RuntimeActorCalls {
     /** Calls a method of an actor, wherever it is. */
     Mono<InvokeResponse> call(ActorKey actor, InvokeRequest request) {
         Target target = applications.target(actor, request.headers());
-        return telemetry.observeActorCall(actor.type(), actor.id(), request, traced -> admitted(
-                        actor, traced, permit -> withRetries(actor, () -> attempt(target, traced, permit)))
-                .onErrorMap(ActorRouter::failed));
+        return telemetry.observeActorCall(
+                actor.type(),
+                actor.id(),
+                request,
+                traced -> admitted(actor, traced, permit -> withRetries(actor, () -> attempt(target, traced, permit)))
+                        .onErrorMap(ActorRouter::failed));
     }
 
     private Mono<InvokeResponse> attempt(Target target, InvokeRequest request, RefCountedPermit permit) {
         ActorKey actor = target.actor();
         long start = time.nanoTime();
-        return routeCall(target, request, permit, there -> remote.invoke(
-                        there.address(), there.appId(), actor.type(), actor.id(), request)
-                .onErrorResume(
-                        PeerException.class,
-                        error -> !applications.isForeign(target) && waitsForMethod(actor, request, error, start)
-                                ? nextAttempt().then(Mono.error(ActorMovedException::new))
-                                : Mono.error(error)));
+        return routeCall(
+                target,
+                request,
+                permit,
+                there -> remote.invoke(there.address(), there.appId(), actor.type(), actor.id(), request)
+                        .onErrorResume(
+                                PeerException.class,
+                                error -> !applications.isForeign(target) && waitsForMethod(actor, request, error, start)
+                                        ? nextAttempt().then(Mono.error(ActorMovedException::new))
+                                        : Mono.error(error)));
     }
 
     /**
@@ -201,7 +210,7 @@ final class ActorRouter implements IncomingActorCalls, RuntimeActorCalls {
     /** Delivers a reminder to an actor, wherever it is. */
     Mono<ActorHost.TriggerResult> remind(ActorKey actor, ActorTrigger reminder) {
         AtomicBoolean isLocal = new AtomicBoolean();
-        Function<BooleanSupplier, Mono<ActorHost.TriggerResult>> here = isHere -> triggerHere(actor, reminder, isHere)
+        Function<BooleanSupplier, Mono<ActorHost.TriggerResult>> here = isHere -> remindHere(actor, reminder, isHere)
                 .doOnError(error -> isLocal.set(!(error instanceof ActorMovedException)));
         return withRetries(
                         actor,
@@ -390,9 +399,15 @@ final class ActorRouter implements IncomingActorCalls, RuntimeActorCalls {
                 TurnChain.of(request.headers()),
                 policies.forActiveActor(actor.type()),
                 permit);
-        Mono<InvokeResponse> response = actors.call(actor, call, isHere, turn -> turn.actor()
-                .host()
-                .invoke(actor, ActorApplications.withoutChoice(request.withHeaders(turn.addTo(request.headers())))));
+        Mono<InvokeResponse> response = actors.call(
+                actor,
+                call,
+                isHere,
+                turn -> turn.actor()
+                        .host()
+                        .invoke(
+                                actor,
+                                ActorApplications.withoutChoice(request.withHeaders(turn.addTo(request.headers())))));
         // The caller's time includes the wait for the turn, whose own time starts when it begins.
         Duration limit = type.settings().callTimeout();
         return limit == null
@@ -409,7 +424,7 @@ final class ActorRouter implements IncomingActorCalls, RuntimeActorCalls {
     /** Creates the timers of an actor of this instance. */
     ActorTimers timers(ActorKey actor) {
         return new ActorTimers(
-                timer -> deliver(actor, ActorTrigger.of(timer)),
+                (timer, isWithdrawn) -> deliver(actor, ActorTrigger.of(timer), isWithdrawn),
                 change -> listener.timersChanged(actor.type(), change),
                 actor,
                 timerBudget,
@@ -417,8 +432,10 @@ final class ActorRouter implements IncomingActorCalls, RuntimeActorCalls {
     }
 
     /** Never fails: errors are logged, and the timer goes on. */
-    private Mono<ActorHost.TriggerResult> deliver(ActorKey actor, ActorTrigger timer) {
-        return routeHere(actor, isHere -> triggerHere(actor, timer, isHere))
+    private Mono<ActorHost.TriggerResult> deliver(ActorKey actor, ActorTrigger timer, BooleanSupplier isWithdrawn) {
+        UnaryOperator<Mono<ActorHost.TriggerResult>> unlessWithdrawn =
+                delivery -> isWithdrawn.getAsBoolean() ? Mono.just(ActorHost.TriggerResult.CANCEL) : delivery;
+        return routeHere(actor, isHere -> triggerHere(actor, timer, isHere, unlessWithdrawn))
                 .doOnSuccess(result -> listener.timerDelivered(actor.type(), true))
                 .onErrorResume(error -> {
                     listener.timerDelivered(actor.type(), false);
@@ -431,7 +448,28 @@ final class ActorRouter implements IncomingActorCalls, RuntimeActorCalls {
                 });
     }
 
-    private Mono<ActorHost.TriggerResult> triggerHere(ActorKey actor, ActorTrigger trigger, BooleanSupplier isHere) {
+    DueReminders dueReminders() {
+        return dueReminders;
+    }
+
+    private Mono<ActorHost.TriggerResult> remindHere(ActorKey actor, ActorTrigger reminder, BooleanSupplier isHere) {
+        return dueReminders.deliver(
+                actor,
+                reminder.name(),
+                arrival -> triggerHere(actor, reminder, isHere, arrival::unlessChanged)
+                        // The next host would not know what the last turn here does to the reminder.
+                        .onErrorResume(
+                                ActorMovedException.class,
+                                moved -> actors.lastTurnEnded(actor)
+                                        .then(Mono.defer(() -> arrival.unlessChanged(Mono.error(moved))))));
+    }
+
+    /** @param inTurn gets the delivery when the turn begins, and may return another result instead */
+    private Mono<ActorHost.TriggerResult> triggerHere(
+            ActorKey actor,
+            ActorTrigger trigger,
+            BooleanSupplier isHere,
+            UnaryOperator<Mono<ActorHost.TriggerResult>> inTurn) {
         Actors.ActorNames.check("actorId", actor.id());
         Actors.ActorNames.check("name", trigger.name());
         ActiveActor active = actors.activate(actor);
@@ -454,9 +492,9 @@ final class ActorRouter implements IncomingActorCalls, RuntimeActorCalls {
                                         new ActiveActors.Call(
                                                 chain, false, trigger.method(), TurnChain.EMPTY, policy, slot),
                                         isHere,
-                                        turn -> turn.actor()
+                                        turn -> inTurn.apply(Mono.defer(() -> turn.actor()
                                                 .host()
-                                                .trigger(actor, trigger.withHeaders(turn.addTo(traced))))))
+                                                .trigger(actor, trigger.withHeaders(turn.addTo(traced))))))))
                 // Unlike a call, it may be delivered twice.
                 .onErrorMap(ActiveActors.CancelledException.class, cancelled -> new ActorMovedException());
     }
@@ -468,11 +506,15 @@ final class ActorRouter implements IncomingActorCalls, RuntimeActorCalls {
             // By the caller's table, another application has this address.
             return Mono.error(() -> InlayException.of(ActorError.INVOKE, MOVED));
         }
-        return telemetry.observeReceivedActorCall(type, id, request, traced -> admitted(
-                        actor,
-                        traced,
-                        permit -> routeCall(new Target(actor, null), traced, permit, ActorRouter::refuse))
-                .onErrorMap(ActorRouter::failed));
+        return telemetry.observeReceivedActorCall(
+                type,
+                id,
+                request,
+                traced -> admitted(
+                                actor,
+                                traced,
+                                permit -> routeCall(new Target(actor, null), traced, permit, ActorRouter::refuse))
+                        .onErrorMap(ActorRouter::failed));
     }
 
     /** Created at its first use, which most applications never have. */
@@ -509,7 +551,7 @@ final class ActorRouter implements IncomingActorCalls, RuntimeActorCalls {
                 ActorTrigger.reminder(reminder.name(), new JobData(reminder.dataType(), reminder.data()));
         return routeHere(actor, isHere -> {
                     check.accept(actors.type(actor.type()).host());
-                    return triggerHere(actor, trigger, isHere);
+                    return remindHere(actor, trigger, isHere);
                 })
                 .onErrorMap(ActorRouter::failed)
                 .flatMap(result -> result == ActorHost.TriggerResult.CANCEL

@@ -8,7 +8,8 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
-import java.util.function.Function;
+import java.util.function.BiFunction;
+import java.util.function.BooleanSupplier;
 import java.util.function.IntConsumer;
 import org.jspecify.annotations.Nullable;
 import reactor.core.Disposable;
@@ -23,7 +24,7 @@ final class ActorTimers {
     /** What a timer holds beside its texts and data, in bytes. */
     private static final int OVERHEAD = 400;
 
-    private final Function<ActorTimer, Mono<ActorHost.TriggerResult>> delivery;
+    private final BiFunction<ActorTimer, BooleanSupplier, Mono<ActorHost.TriggerResult>> delivery;
     private final IntConsumer count;
     private final ActorKey actor;
     private final ActorBudget budget;
@@ -32,12 +33,12 @@ final class ActorTimers {
     private boolean isClosed;
 
     /**
-     * @param delivery delivers a timer to the actor; never fails
+     * @param delivery delivers a timer to the actor, unless the condition says by its turn that it was deleted or replaced; never fails
      * @param count receives each change of the number of timers
      * @param budget limits the memory of the timers of all actors
      */
     ActorTimers(
-            Function<ActorTimer, Mono<ActorHost.TriggerResult>> delivery,
+            BiFunction<ActorTimer, BooleanSupplier, Mono<ActorHost.TriggerResult>> delivery,
             IntConsumer count,
             ActorKey actor,
             ActorBudget budget,
@@ -54,6 +55,7 @@ final class ActorTimers {
         private final ActorTimer timer;
         private final TriggerTimes times;
         private final Disposable.Swap task = Disposables.swap();
+        private volatile boolean isWithdrawn;
 
         Running(ActorTimer timer, TriggerTimes times) {
             this.timer = timer;
@@ -73,7 +75,7 @@ final class ActorTimers {
         /** The delivery is no part of the task, since the actor may end the timer while it is delivered. */
         private void trigger(Instant due, int triggered) {
             Instant begin = time.now();
-            delivery.apply(timer)
+            delivery.apply(timer, () -> isWithdrawn)
                     .subscribe(result -> schedule(
                             result == ActorHost.TriggerResult.CANCEL ? null : times.nextAfter(due, triggered, begin),
                             triggered));
@@ -104,6 +106,7 @@ final class ActorTimers {
         if (previous == null) {
             count.accept(1);
         } else {
+            previous.isWithdrawn = true;
             previous.task.dispose();
         }
         running.schedule(times.first(), 0);
@@ -121,6 +124,14 @@ final class ActorTimers {
 
     /** Ends a timer if there is one with this name. */
     synchronized void stop(String name) {
+        Running running = timers.get(name);
+        if (running != null) {
+            running.isWithdrawn = true;
+            end(name);
+        }
+    }
+
+    private void end(String name) {
         Running running = timers.remove(name);
         if (running != null) {
             running.task.dispose();
@@ -143,6 +154,6 @@ final class ActorTimers {
     /** Ends all timers. A delivery in progress continues. */
     synchronized void close() {
         isClosed = true;
-        List.copyOf(timers.keySet()).forEach(this::stop);
+        List.copyOf(timers.keySet()).forEach(this::end);
     }
 }

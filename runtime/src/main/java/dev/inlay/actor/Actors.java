@@ -17,9 +17,12 @@ import dev.inlay.scheduler.JobKey;
 import dev.inlay.scheduler.JobScheduler;
 import dev.inlay.scheduler.JobSchedulerException;
 import dev.inlay.scheduler.JobTarget;
+import dev.inlay.scheduler.TriggerTimes;
 import dev.inlay.state.StoredValue;
 import dev.inlay.time.TimeSource;
 import dev.inlay.time.internal.Handoff;
+import java.time.Instant;
+import java.time.ZoneOffset;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -160,15 +163,33 @@ final class Actors implements RawActorClient {
     public Mono<Void> createReminder(Job reminder, boolean overwrite) {
         JobTarget.Actor target = (JobTarget.Actor) reminder.key().target();
         String name = reminder.key().name();
-        return hosted(new ActorKey(target.type(), target.id()), ActorError.REMINDER_NON_HOSTED, () -> {
+        ActorKey actor = new ActorKey(target.type(), target.id());
+        return hosted(actor, ActorError.REMINDER_NON_HOSTED, () -> {
             ActorNames.check("reminder name", name);
-            return scheduler
-                    .schedule(reminder, overwrite)
+            return router.dueReminders()
+                    .change(actor, name, firstDue(reminder), scheduler.schedule(reminder, overwrite))
                     .onErrorMap(error -> error instanceof JobSchedulerException rejected
                                     && rejected.reason() == JobSchedulerException.Reason.EXISTS
                             ? InlayException.of(ActorError.REMINDER_EXISTS, name)
                             : failed(ActorError.REMINDER_CREATE, error));
         });
+    }
+
+    private Instant firstDue(Job reminder) {
+        try {
+            Instant first = TriggerTimes.of(
+                            reminder.schedule(),
+                            reminder.dueTime(),
+                            reminder.ttl(),
+                            reminder.repeats(),
+                            time.now(),
+                            ZoneOffset.UTC)
+                    .first();
+            return first == null ? Instant.MAX : first;
+        } catch (IllegalArgumentException invalid) {
+            // The scheduler decides what is valid.
+            return Instant.MIN;
+        }
     }
 
     private static InlayException failed(ActorError code, Throwable error) {
@@ -177,10 +198,13 @@ final class Actors implements RawActorClient {
 
     @Override
     public Mono<Job> getReminder(ActorKey actor, String name) {
-        return hosted(actor, ActorError.REMINDER_NON_HOSTED, () -> scheduler
-                .get(new JobKey(target(actor), name))
-                .onErrorMap(error -> failed(ActorError.REMINDER_GET, error))
-                .switchIfEmpty(Mono.error(() -> InlayException.of(ActorError.REMINDER_NOT_FOUND, name))));
+        return hosted(
+                actor,
+                ActorError.REMINDER_NON_HOSTED,
+                () -> scheduler
+                        .get(new JobKey(target(actor), name))
+                        .onErrorMap(error -> failed(ActorError.REMINDER_GET, error))
+                        .switchIfEmpty(Mono.error(() -> InlayException.of(ActorError.REMINDER_NOT_FOUND, name))));
     }
 
     @Override
@@ -194,25 +218,34 @@ final class Actors implements RawActorClient {
 
     @Override
     public Flux<Job> listReminders(ActorKey actor) {
-        return hosted(actor, ActorError.REMINDER_NON_HOSTED, () -> scheduler
-                        .list(target(actor))
-                        .onErrorMap(error -> failed(ActorError.REMINDER_GET, error))
-                        .collectList())
+        return hosted(
+                        actor,
+                        ActorError.REMINDER_NON_HOSTED,
+                        () -> scheduler
+                                .list(target(actor))
+                                .onErrorMap(error -> failed(ActorError.REMINDER_GET, error))
+                                .collectList())
                 .flatMapIterable(reminders -> reminders);
     }
 
     @Override
     public Mono<Void> deleteReminder(ActorKey actor, String name) {
-        return hosted(actor, ActorError.REMINDER_NON_HOSTED, () -> scheduler
-                .delete(new JobKey(target(actor), name))
-                .onErrorMap(error -> failed(ActorError.REMINDER_DELETE, error)));
+        return hosted(
+                actor,
+                ActorError.REMINDER_NON_HOSTED,
+                () -> router.dueReminders()
+                        .change(actor, name, Instant.MAX, scheduler.delete(new JobKey(target(actor), name)))
+                        .onErrorMap(error -> failed(ActorError.REMINDER_DELETE, error)));
     }
 
     @Override
     public Mono<Void> deleteReminders(ActorKey actor) {
-        return hosted(actor, ActorError.REMINDER_NON_HOSTED, () -> scheduler
-                .deleteAll(target(actor), "")
-                .onErrorMap(error -> failed(ActorError.REMINDER_DELETE, error)));
+        return hosted(
+                actor,
+                ActorError.REMINDER_NON_HOSTED,
+                () -> router.dueReminders()
+                        .change(actor, null, Instant.MAX, scheduler.deleteAll(target(actor), ""))
+                        .onErrorMap(error -> failed(ActorError.REMINDER_DELETE, error)));
     }
 
     @Override
@@ -238,25 +271,31 @@ final class Actors implements RawActorClient {
 
     /** Timers are where their actor is. */
     private <T> Mono<T> ownActor(ActorKey actor, Supplier<Mono<T>> call) {
-        return hosted(actor, ActorError.TIMER_NON_HOSTED, () -> Handoff.fromCaller(
-                        placement.locate(actor.type(), actor.id()), time.detachedScheduler())
-                .map(ActorLocation::isLocal)
-                .defaultIfEmpty(false)
-                .flatMap(isHere ->
-                        isHere ? call.get() : Mono.error(InlayException.of(ActorError.TIMER_NOT_OWNED, actor))));
+        return hosted(
+                actor,
+                ActorError.TIMER_NON_HOSTED,
+                () -> Handoff.fromCaller(placement.locate(actor.type(), actor.id()), time.detachedScheduler())
+                        .map(ActorLocation::isLocal)
+                        .defaultIfEmpty(false)
+                        .flatMap(isHere -> isHere
+                                ? call.get()
+                                : Mono.error(InlayException.of(ActorError.TIMER_NOT_OWNED, actor))));
     }
 
     @Override
     public Mono<Void> deleteTimer(ActorKey actor, String name) {
-        return checked(
-                actor,
-                () -> Mono.fromRunnable(() -> {
-                    ActiveActor activation = active.find(actor);
-                    ActorTimers timers = activation == null ? null : activation.timers();
-                    if (timers != null) {
-                        timers.stop(name);
-                    }
-                }));
+        return checked(actor, () -> {
+            ActiveActor activation = active.find(actor);
+            if (activation == null) {
+                // The timer may go on in another instance.
+                return hosting.canHost(actor.type()) ? ownActor(actor, Mono::empty) : Mono.empty();
+            }
+            ActorTimers timers = activation.timers();
+            if (timers != null) {
+                timers.stop(name);
+            }
+            return Mono.empty();
+        });
     }
 
     @Override

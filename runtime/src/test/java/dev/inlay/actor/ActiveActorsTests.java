@@ -220,7 +220,7 @@ class ActiveActorsTests {
         actors.deactivateMoved(key -> true, actor -> false).subscribe();
         AtomicInteger due = new AtomicInteger();
         active.timers(() -> new ActorTimers(
-                        timer -> Mono.fromSupplier(() -> {
+                        (timer, _) -> Mono.fromSupplier(() -> {
                             due.incrementAndGet();
                             return ActorHost.TriggerResult.CONTINUE;
                         }),

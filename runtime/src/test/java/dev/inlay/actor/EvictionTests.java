@@ -126,7 +126,7 @@ class EvictionTests {
         call("a", "b", "c");
         actors.activate(blob("a"))
                 .timers(() -> new ActorTimers(
-                        timer -> Mono.never(), change -> {}, blob("a"), ActorBudget.ofHeap("timers"), time))
+                        (timer, _) -> Mono.never(), change -> {}, blob("a"), ActorBudget.ofHeap("timers"), time))
                 .start(new ActorTimer("tick", "10m", "", "", "tick", JobData.NONE));
 
         call("d", "e", "f");

@@ -20,7 +20,7 @@ class ExtremeTimerTests {
         clock.advanceTimeTo(Instant.parse("2026-03-10T09:00:00Z"));
         List<String> triggered = new ArrayList<>();
         ActorTimers timers = new ActorTimers(
-                timer -> {
+                (timer, _) -> {
                     triggered.add(timer.name());
                     return Mono.just(ActorHost.TriggerResult.CANCEL);
                 },

@@ -142,8 +142,12 @@ final class Activation {
             }
             return TriggerResult.CONTINUE;
         };
-        return call(method, arguments, counted, onLost)
+        Mono<TriggerResult> called = call(method, arguments, counted, onLost)
                 .map(result -> memory.isLeftOver(reminder) ? TriggerResult.CANCEL : result);
+        return type.hasTransactionalReminders()
+                ? outbox().hasChangeOf(reminder)
+                        .flatMap(isObsolete -> isObsolete ? Mono.just(TriggerResult.CONTINUE) : called)
+                : called;
     }
 
     private Mono<Object> run(ActorMethod method, @Nullable Object[] arguments) {

@@ -18,6 +18,7 @@ import java.time.Duration;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Function;
@@ -142,6 +143,14 @@ final class ActorOutbox {
                         guard = null;
                     }
                 }))));
+    }
+
+    /** Whether a committed change of this reminder has not reached the scheduler, so that its triggers are obsolete. */
+    Mono<Boolean> hasChangeOf(String reminder) {
+        return exclusively(() -> read().doOnNext(all -> waiting = all).then())
+                .then(Mono.fromSupplier(() -> Objects.requireNonNull(waiting).stream()
+                        .filter(message -> message.pubsub().equals(ReminderChange.DESTINATION))
+                        .anyMatch(message -> ReminderChange.of(message).name().equals(reminder))));
     }
 
     /** Turns do not overlap, except that an inner call of a reentrant actor can outlive the outermost one. */

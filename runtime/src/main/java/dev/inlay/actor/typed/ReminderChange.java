@@ -47,9 +47,12 @@ record ReminderChange(String name, @Nullable Schedule schedule, byte[] data) {
         return new PublishRequest(DESTINATION, "", json, "application/json", metadata, MessageHeaders.empty());
     }
 
+    static ReminderChange of(PublishRequest message) {
+        return Objects.requireNonNull(JsonCodec.standard().decode(message.data(), ReminderChange.class));
+    }
+
     static Mono<Void> apply(PublishRequest message, RawActorClient client, ActorKey actor) {
-        ReminderChange stored =
-                Objects.requireNonNull(JsonCodec.standard().decode(message.data(), ReminderChange.class));
+        ReminderChange stored = of(message);
         JobData data = ReminderData.ofJson(stored.data, message.metadata().getOrDefault(ContextText.ATTRIBUTE, ""));
         return new Wakeups.Change(Kind.REMINDER, stored.name, stored.schedule, "", data).apply(client, actor);
     }

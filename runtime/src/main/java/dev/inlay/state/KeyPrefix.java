@@ -96,16 +96,9 @@ final class KeyPrefix {
         return text.concat(beginning);
     }
 
-    /**
-     * The key of the application for a key in the store. The prefix may be another application's if the key comes from
-     * a query.
-     */
+    /** The key of the application for a key in the store. A pluggable store may return keys without their prefix. */
     String remove(String storeKey) {
-        if (storeKey.startsWith(text)) {
-            return storeKey.substring(text.length());
-        }
-        int separator = storeKey.indexOf(SEPARATOR);
-        return separator < 0 ? storeKey : storeKey.substring(separator + SEPARATOR.length());
+        return storeKey.startsWith(text) ? storeKey.substring(text.length()) : storeKey;
     }
 
     private static StateStoreException illegal(String store, String key) {

@@ -12,6 +12,7 @@ import dev.inlay.internal.failure.CallerErrors;
 import dev.inlay.internal.memory.BulkLimits;
 import dev.inlay.resiliency.ResiliencyPolicies;
 import dev.inlay.resiliency.ResiliencyPolicies.ComponentKind;
+import dev.inlay.state.internal.QueryScope;
 import dev.inlay.state.internal.SqlTransaction;
 import dev.inlay.telemetry.Telemetry;
 import java.util.LinkedHashMap;
@@ -291,7 +292,8 @@ final class StoreClient implements RawStateClient {
             if (!store.features().contains(StateFeature.QUERY_API)) {
                 throw storeFault(StateError.STORE_NOT_QUERYABLE);
             }
-            return Call.read(() -> store.query(query)
+            return Call.read(() -> store.query(QueryScope.restrict(query, prefix.addToBeginning("")))
+                    .map(result -> StoreRequests.ofApplication(result, prefix))
                     .doOnNext(result -> result.items().stream()
                             .map(StoreGetResult::value)
                             .filter(Objects::nonNull)

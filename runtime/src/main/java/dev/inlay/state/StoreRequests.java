@@ -2,6 +2,7 @@ package dev.inlay.state;
 
 import dev.inlay.internal.actor.InternalActorTypes;
 import dev.inlay.internal.call.CrashGuard;
+import dev.inlay.state.internal.QueryScope;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -81,6 +82,15 @@ final class StoreRequests {
 
     static StoreGetResult withoutPrefix(StoreGetResult result, KeyPrefix prefix) {
         return new StoreGetResult(prefix.remove(result.key()), result.value(), result.error());
+    }
+
+    /** For a store that ignores the {@link QueryScope}. */
+    static StateQueryResult ofApplication(StateQueryResult result, KeyPrefix prefix) {
+        List<StoreGetResult> own = result.items().stream()
+                .filter(item -> item.key().startsWith(prefix.addToBeginning(""))
+                        || !item.key().contains(KeyPrefix.SEPARATOR))
+                .toList();
+        return new StateQueryResult(own, result.token(), result.metadata());
     }
 
     static StateQueryResult withoutPrefix(StateQueryResult result, KeyPrefix prefix) {

@@ -175,13 +175,13 @@ class StateClientTests {
     }
 
     @Test
-    void query_results_have_keys_without_any_prefix() {
+    void a_query_finds_only_the_keys_of_the_application() {
         store.values.put("app||a", new StoredValue(StateValue.json(new byte[] {'1'}), "1"));
         store.values.put("other||b", new StoredValue(StateValue.json(new byte[] {'2'}), "1"));
         StatePage<Integer> page =
                 Objects.requireNonNull(client.query(new StateQuery(null, List.of(), 0, null, Map.of()), INTEGER)
                         .block(StateFixture.LIMIT));
-        assertThat(page.entries()).extracting(StateEntry::key).containsExactlyInAnyOrder("a", "b");
+        assertThat(page.entries()).extracting(StateEntry::key).containsExactly("a");
         assertThat(page.token()).isEqualTo("more");
     }
 

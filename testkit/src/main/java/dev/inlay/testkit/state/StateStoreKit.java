@@ -74,14 +74,6 @@ public abstract class StateStoreKit
         return true;
     }
 
-    /**
-     * Whether a write without TTL keeps the expiry of the earlier value. Dapr's Redis store keeps it; in all others the
-     * value no longer expires.
-     */
-    protected boolean keepsExpiryOnWriteWithoutTtl() {
-        return false;
-    }
-
     /** The metadata of queries, and of the writes of the values to find. */
     protected Map<String, String> queryMetadata() {
         return Map.of();

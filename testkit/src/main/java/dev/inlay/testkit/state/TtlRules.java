@@ -56,16 +56,12 @@ interface TtlRules extends StateRules {
     }
 
     @Test
-    default void a_write_without_ttl_removes_or_keeps_the_expiry() {
+    default void a_write_without_ttl_removes_the_expiry() {
         underTest().requires(StateFeature.TTL);
         expiring("app||k", SHORT);
         expiring("app||k", null);
         underTest().letExpire(SHORT);
-        if (underTest().kit().keepsExpiryOnWriteWithoutTtl()) {
-            underTest().assertAbsent("app||k");
-        } else {
-            underTest().existing("app||k");
-        }
+        underTest().existing("app||k");
     }
 
     @Test

@@ -25,6 +25,7 @@ import dev.inlay.state.StoreSet;
 import dev.inlay.state.UnexpectedValueException;
 import dev.inlay.state.internal.IndexUnusableException;
 import dev.inlay.state.internal.IndexedStore;
+import dev.inlay.state.internal.QueryScope;
 import dev.inlay.testkit.component.Calls;
 import dev.inlay.testkit.internal.workflow.SharedWorkflowIndex;
 import dev.inlay.testkit.postgres.PgBouncer;
@@ -340,8 +341,9 @@ class PostgresStateStoreTests extends StateTablesTestBase {
 
         assertThat(failure)
                 .hasMessageContaining("U+0000")
-                .isInstanceOfSatisfying(BulkStateException.class, bulk -> assertThat(bulk.failures())
-                        .containsOnlyKeys("zero\0", "value"));
+                .isInstanceOfSatisfying(
+                        BulkStateException.class,
+                        bulk -> assertThat(bulk.failures()).containsOnlyKeys("zero\0", "value"));
         assertThat(column("select key || value::text from state")).containsExactly("a2");
         assertThat(Calls.failureOf(store.bulk(List.of(set("cut", "\"\\ud83d\"")))))
                 .hasMessageContaining("half of a surrogate pair")
@@ -396,6 +398,17 @@ class PostgresStateStoreTests extends StateTablesTestBase {
     }
 
     @Test
+    void the_pages_of_a_query_have_only_the_keys_of_its_application() {
+        StateStore store = open("v1", Map.of());
+        Calls.await(store.bulk(List.of(set("bank||a", "{}"), set("blog||a", "{}"), set("blog_||a", "{}"))));
+        StateQuery first = QueryScope.restrict(new StateQuery(null, List.of(), 1, null, Map.of()), "blog_||");
+
+        assertThat(Calls.result(store.query(first)).items())
+                .extracting(StoreGetResult::key)
+                .containsExactly("blog_||a");
+    }
+
+    @Test
     void queries_compare_numbers_as_numbers_and_keep_texts_as_they_are() {
         StateStore store = open("v1", Map.of());
         Calls.await(store.bulk(List.of(
@@ -441,8 +454,9 @@ class PostgresStateStoreTests extends StateTablesTestBase {
     }
 
     private static void awaitBlocked() {
-        await().atMost(Calls.TIMEOUT).until(() -> !column("select locktype from pg_locks where not granted")
-                .isEmpty());
+        await().atMost(Calls.TIMEOUT)
+                .until(() -> !column("select locktype from pg_locks where not granted")
+                        .isEmpty());
     }
 
     private static StoreSet fence(String key, String name) {

@@ -15,7 +15,7 @@ import dev.inlay.state.StoreDelete;
 import dev.inlay.state.StoreGet;
 import dev.inlay.state.StoreSet;
 import dev.inlay.state.StoredValue;
-import dev.inlay.state.internal.TtlWarning;
+import dev.inlay.state.internal.TtlRefusal;
 import java.util.Set;
 import java.util.function.Predicate;
 import java.util.regex.Pattern;
@@ -35,12 +35,12 @@ final class BlobStateStore implements StateStore {
 
     private final Container container;
     private final boolean keepsPrefix;
-    private final TtlWarning ttlWarning;
+    private final TtlRefusal ttlRefusal;
 
     private BlobStateStore(ComponentContext context) {
         container = new Container(context);
         keepsPrefix = context.isOf(context.type(), "v2");
-        ttlWarning = new TtlWarning(context.displayName());
+        ttlRefusal = new TtlRefusal(context.displayName());
     }
 
     static Component of(ComponentContext context) {
@@ -80,7 +80,7 @@ final class BlobStateStore implements StateStore {
     @Override
     public Mono<Void> set(StoreSet request) {
         return AzureCalls.start(() -> {
-                    ttlWarning.check(request);
+                    ttlRefusal.check(request);
                     BlobRequestConditions conditions = matching(request.key(), request.etag());
                     if (conditions == null && request.concurrency() == Concurrency.FIRST_WRITE) {
                         conditions = new BlobRequestConditions().setIfNoneMatch("*");

@@ -22,7 +22,7 @@ import dev.inlay.state.StoreDelete;
 import dev.inlay.state.StoreGet;
 import dev.inlay.state.StoreSet;
 import dev.inlay.state.StoredValue;
-import dev.inlay.state.internal.TtlWarning;
+import dev.inlay.state.internal.TtlRefusal;
 import java.util.Set;
 import java.util.function.Predicate;
 import java.util.regex.Pattern;
@@ -47,7 +47,7 @@ final class TableStateStore implements StateStore {
     private final boolean createsTable;
     private final AzureAccount account;
     private final AzureCalls<TableAsyncClient> calls;
-    private final TtlWarning ttlWarning;
+    private final TtlRefusal ttlRefusal;
 
     private TableStateStore(ComponentContext context) {
         ComponentMetadata metadata = context.metadata();
@@ -68,7 +68,7 @@ final class TableStateStore implements StateStore {
                 error -> error instanceof TableServiceException refusal && refusal.getValue() != null
                         ? String.valueOf(refusal.getValue().getErrorCode())
                         : null);
-        ttlWarning = new TtlWarning(context.displayName());
+        ttlRefusal = new TtlRefusal(context.displayName());
     }
 
     static Component of(ComponentContext context) {
@@ -119,20 +119,22 @@ final class TableStateStore implements StateStore {
     @Override
     public Mono<Void> set(StoreSet request) {
         return AzureCalls.start(() -> {
-                    ttlWarning.check(request);
+                    ttlRefusal.check(request);
                     TableEntity entity = entity(request.key(), request.etag());
                     EntityValues.write(request.value().bytes(), entity);
                     int size = request.value().bytes().length;
                     if (request.etag() != null) {
-                        return calls.once(size, client -> client.updateEntityWithResponse(
-                                        entity, TableEntityUpdateMode.REPLACE, true)
-                                .then());
+                        return calls.once(
+                                size,
+                                client -> client.updateEntityWithResponse(entity, TableEntityUpdateMode.REPLACE, true)
+                                        .then());
                     }
                     return request.concurrency() == Concurrency.FIRST_WRITE
                             ? calls.once(size, client -> client.createEntity(entity))
-                            : calls.repeatable(size, client -> client.upsertEntityWithResponse(
-                                            entity, TableEntityUpdateMode.REPLACE)
-                                    .then());
+                            : calls.repeatable(
+                                    size,
+                                    client -> client.upsertEntityWithResponse(entity, TableEntityUpdateMode.REPLACE)
+                                            .then());
                 })
                 .onErrorMap(
                         CONFLICT.and(

@@ -17,7 +17,7 @@ import dev.inlay.state.StoreGet;
 import dev.inlay.state.StoreOperation;
 import dev.inlay.state.StoreSet;
 import dev.inlay.state.StoredValue;
-import dev.inlay.state.internal.TtlWarning;
+import dev.inlay.state.internal.TtlRefusal;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -32,13 +32,13 @@ final class DynamoDbStateStore implements StateStore {
     private final String address;
     private final boolean hasTtl;
     private final AwsService<Table> table;
-    private final TtlWarning ttlWarning;
+    private final TtlRefusal ttlRefusal;
 
     private DynamoDbStateStore(ComponentContext context) {
         AwsSettings settings = new AwsSettings(context);
         String name = settings.text("table");
         Items items = Items.of(context.metadata());
-        ttlWarning = new TtlWarning(context.displayName(), "set ttlAttributeName");
+        ttlRefusal = new TtlRefusal(context.displayName(), "set ttlAttributeName");
         address = settings.address() + "/" + name;
         hasTtl = items.expiryName() != null;
         table = new AwsService<>(
@@ -108,7 +108,7 @@ final class DynamoDbStateStore implements StateStore {
     public Mono<Void> transact(List<StoreOperation> operations, List<ExpectedValue> expected) {
         return table.open().flatMap(open -> {
             if (!hasTtl) {
-                operations.forEach(ttlWarning::check);
+                operations.forEach(ttlRefusal::check);
             }
             return open.transact(operations, expected);
         });

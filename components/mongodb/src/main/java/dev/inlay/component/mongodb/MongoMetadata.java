@@ -92,11 +92,12 @@ record MongoMetadata(
                 .build();
     }
 
-    /** As in Dapr, every write is acknowledged and in the journal. ETags need the reply. */
+    /** Every write is acknowledged, because ETags need the reply. By default, no failover can undo it. */
     private WriteConcern effectiveWriteConcern(@Nullable WriteConcern ofString) {
         boolean namesMembers = ofString != null && ofString.getWObject() != null && ofString.isAcknowledged();
-        WriteConcern members =
-                writeConcern != null ? writeConcern : ofString != null && namesMembers ? ofString : WriteConcern.W1;
+        WriteConcern members = writeConcern != null
+                ? writeConcern
+                : ofString != null && namesMembers ? ofString : WriteConcern.MAJORITY;
         return durable(members);
     }
 

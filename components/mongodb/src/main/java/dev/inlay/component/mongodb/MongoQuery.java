@@ -11,6 +11,7 @@ import dev.inlay.state.StateQuery.Filter;
 import dev.inlay.state.StateQuery.In;
 import dev.inlay.state.StateQuery.Or;
 import dev.inlay.state.StateStoreException;
+import dev.inlay.state.internal.QueryScope;
 import dev.inlay.state.internal.QueryTimes;
 import dev.inlay.state.internal.TimeOrder;
 import java.nio.charset.StandardCharsets;
@@ -43,8 +44,10 @@ record MongoQuery(Bson filter, BsonDocument sort, int offset) {
         // Otherwise equal values could change their pages.
         sort.append(StateDocuments.ID, new BsonInt32(1));
         Filter filter = query.filter();
+        String prefix = QueryScope.keyPrefixOf(query);
+        Bson own = prefix.isEmpty() ? ALL : Filters.regex(StateDocuments.ID, "^" + Pattern.quote(prefix));
         return new MongoQuery(
-                StateFilters.alive(filter == null ? ALL : Filters.and(ALL, condition(filter))),
+                StateFilters.alive(filter == null ? own : Filters.and(own, condition(filter))),
                 sort,
                 offset(query.token()));
     }

@@ -21,13 +21,13 @@ class MongoMetadataTests {
     }
 
     @Test
-    void daprsDefaultsHold() {
+    void the_defaults_are_those_of_dapr_but_for_the_write_concern() {
         MongoMetadata metadata = metadata(Map.of("host", "db:27017"));
         MongoClientSettings settings = metadata.settings();
 
         assertThat(metadata.namespace().getFullName()).isEqualTo("daprStore.daprCollection");
         assertThat(settings.getWriteConcern().asDocument().toJson())
-                .isEqualTo("{\"w\": 1, \"wtimeout\": 5000, \"j\": true}");
+                .isEqualTo("{\"w\": \"majority\", \"wtimeout\": 5000, \"j\": true}");
         assertThat(settings.getReadConcern()).isEqualTo(ReadConcern.LOCAL);
         assertThat(settings.getClusterSettings().getMode()).isEqualTo(ClusterConnectionMode.MULTIPLE);
     }

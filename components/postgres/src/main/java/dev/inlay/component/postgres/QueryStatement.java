@@ -9,6 +9,7 @@ import dev.inlay.state.StateQuery.In;
 import dev.inlay.state.StateQuery.Operator;
 import dev.inlay.state.StateQuery.Or;
 import dev.inlay.state.StateStoreException;
+import dev.inlay.state.internal.QueryScope;
 import dev.inlay.state.internal.QueryTimes;
 import dev.inlay.state.internal.TimeOrder;
 import java.util.List;
@@ -73,7 +74,9 @@ record QueryStatement(StateTable table, StateQuery query, long offset) {
 
     private String matching() {
         Filter filter = query.filter();
+        String prefix = QueryScope.keyPrefixOf(query);
         return " from " + table.name() + " t where " + table.layout().isAlive()
+                + (prefix.isEmpty() ? "" : " and starts_with(t.key, " + literal(prefix) + ")")
                 + (filter == null ? "" : " and " + condition(filter));
     }
 

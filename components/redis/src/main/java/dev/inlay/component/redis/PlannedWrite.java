@@ -126,9 +126,9 @@ record PlannedWrite(StoreOperation operation, Verb verb, String expected, byte[]
         }
     }
 
-    /** Whether there is more to say than the value: an expected version, the mark of a first write, or an expiry. */
+    /** Whether there is more to say than the value: an expected version, the mark of a first write, or an expiry to set or keep. */
     boolean hasOptions() {
-        return !expected.isEmpty() || !mark().isEmpty() || !ttl.isEmpty();
+        return !expected.isEmpty() || !mark().isEmpty() || !ttl.equals("0");
     }
 
     /** Whether the value expires, and there is nothing else to say. */
@@ -163,9 +163,9 @@ record PlannedWrite(StoreOperation operation, Verb verb, String expected, byte[]
     private static String ttl(StoreSet set, @Nullable Long defaultTtl) {
         Duration asked = set.ttl();
         if (asked == null) {
-            return defaultTtl == null || "true".equals(set.metadata().get(StoreSet.KEEP_EXPIRY))
+            return "true".equals(set.metadata().get(StoreSet.KEEP_EXPIRY))
                     ? ""
-                    : seconds(defaultTtl);
+                    : seconds(defaultTtl == null ? 0 : defaultTtl);
         }
         // Rounded up, because 0 means that the value never expires.
         return seconds(asked.getSeconds() + (asked.getNano() > 0 ? 1 : 0));

@@ -5,6 +5,7 @@ import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Function;
 import java.util.function.UnaryOperator;
@@ -42,8 +43,9 @@ final class StrongWrites {
         long half = settings.timing().command().toMillis() / 2;
         this.waitMillis = half > 0 ? Math.min(half, MAX_WAIT.toMillis()) : MAX_WAIT.toMillis();
         this.batches = Batcher.<Write>builder(
-                        "the queue of writes with strong consistency", write -> write.bytes, batch -> connection()
-                                .flatMap(connection -> execute(connection, batch)))
+                        "the queue of writes with strong consistency",
+                        write -> write.bytes,
+                        batch -> connection().flatMap(connection -> execute(connection, batch)))
                 .skipCancelled()
                 .build();
     }
@@ -93,7 +95,7 @@ final class StrongWrites {
                         () -> Mono.when(batch.stream().map(Write::confirm).toList())));
     }
 
-    /** Like a replica that is late, a server that denies {@code WAIT} does not fail the write. */
+    /** A managed service that denies {@code WAIT} would otherwise fail every write. */
     private boolean cannotWait(Throwable error) {
         boolean isDenied = RedisFailures.isDenied(error);
         if (isDenied && hasWarned.compareAndSet(false, true)) {
@@ -115,7 +117,11 @@ final class StrongWrites {
             this.replicas = primary.flatMap(ServerProfile::countReplicas).cache();
             this.confirmed = replicas.filter(count -> count > 0)
                     .flatMap(count -> primary.flatMap(
-                            node -> node.run(commands -> commands.waitForReplication(count, waitMillis))))
+                                    node -> node.call(commands -> commands.waitForReplication(count, waitMillis)))
+                            .filter(reached -> reached >= count)
+                            .switchIfEmpty(Mono.error(() -> new TimeoutException(
+                                    "a replica has not confirmed the write within " + waitMillis + " ms")))
+                            .then())
                     .onErrorComplete(StrongWrites.this::cannotWait)
                     .cache();
         }

@@ -17,9 +17,10 @@ if found[1] == expected and version and #version < 16 and string.find(version, '
       redis.call('HINCRBY', key, 'version', start)
     end
     redis.call('HSET', key, 'data', value)
+    redis.call('PERSIST', key)
     redis.call('HSET', fence, 'data', name, 'version', string.format('%.0f', version + 1))
     redis.call('EXPIRE', fence, ttl)
     return 0
   end
 end
-return transact(KEYS, { 'expect', '', expected, '', '', '', 'set', '', value, '', '', start, 'set', '', name, '', ttl, start })
+return transact(KEYS, { 'expect', '', expected, '', '', '', 'set', '', value, '', '0', start, 'set', '', name, '', ttl, start })

@@ -3,7 +3,7 @@
 -- KEYS[1] is the key. ARGV: value, start, and if there is more to say: expected, mark, ttl, and 1 if the key must exist.
 -- Returns 0, or 1 if the expectation is not met.
 
-local key, value, start, expected, mark, ttl = KEYS[1], ARGV[1], ARGV[2], ARGV[3], ARGV[4], ARGV[5]
+local key, value, start, expected, mark, ttl = KEYS[1], ARGV[1], ARGV[2], ARGV[3], ARGV[4], ARGV[5] or '0'
 
 if expected and expected ~= '' then
   local version = redis.pcall('HGET', key, 'version')
@@ -33,7 +33,7 @@ end
 
 if ttl == '0' then
   redis.call('PERSIST', key)
-elseif ttl and ttl ~= '' then
+elseif ttl ~= '' then
   redis.call('EXPIRE', key, ttl)
 end
 return 0

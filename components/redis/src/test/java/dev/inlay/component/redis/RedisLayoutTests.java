@@ -172,7 +172,7 @@ class RedisLayoutTests {
         redis().commands().scriptFlush();
         run(fenced(write("3"), "mine"));
         assertThat(fields()).isEqualTo(Map.of("data", "3", "writes", "3"));
-        assertThat(redis().commands().ttl(KEY)).isPositive();
+        assertThat(redis().commands().ttl(KEY)).isEqualTo(-1);
 
         redis().commands().set(KEY, "old data");
         run(fenced(write("4"), "mine"));
@@ -282,8 +282,9 @@ class RedisLayoutTests {
         assertThat(redis().commands().ttl(KEY)).isBetween(48L, 50L);
         run(store.set(write("2", null, Concurrency.UNSPECIFIED)));
         assertThat(redis().commands().ttl(KEY))
-                .as("kept by a write that says nothing")
-                .isBetween(48L, 50L);
+                .as("removed by a write without a time to live")
+                .isEqualTo(-1);
+        run(store.set(write("2", Duration.ofSeconds(50))));
         run(store.set(write("3", Duration.ZERO)));
         assertThat(redis().commands().ttl(KEY)).isEqualTo(-1);
         run(store.set(write("4", Duration.ofMillis(1))));

@@ -88,11 +88,6 @@ class RedisStateStoreKitTests extends StateStoreKit implements WorkflowIndexRule
         return false;
     }
 
-    @Override
-    protected boolean keepsExpiryOnWriteWithoutTtl() {
-        return true;
-    }
-
     @Test
     void an_index_of_workflows_with_a_newer_format_is_unusable_and_its_keys_are_not_listed() {
         redis().commands().set("{inlay.workflows:default/shop}:format", "99");

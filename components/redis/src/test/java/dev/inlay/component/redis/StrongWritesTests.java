@@ -50,11 +50,14 @@ class StrongWritesTests {
     }
 
     @Test
-    void concurrent_writes_share_their_wait_for_a_replica_that_hangs() {
+    void concurrent_writes_share_their_wait_for_a_replica_that_hangs_and_report_it() {
         replication.swallowReplies();
 
-        Calls.await(
-                Flux.range(0, 10).flatMap(i -> store.set(strong("app||" + i))).then());
+        assertThat(Calls.await(Flux.range(0, 10)
+                        .flatMap(i -> store.set(strong("app||" + i)).materialize())
+                        .collectList()))
+                .hasSize(10)
+                .allSatisfy(outcome -> assertThat(outcome.getThrowable()).hasStackTraceContaining("has not confirmed"));
 
         assertThat(primary.commands().dbsize()).isEqualTo(10);
         assertThat(primary.commands().info("commandstats")).containsPattern("cmdstat_wait:calls=[1-3],");

@@ -27,6 +27,7 @@ import dev.inlay.state.StoreGetResult;
 import dev.inlay.state.StoreOperation;
 import dev.inlay.state.StoreSet;
 import dev.inlay.state.UnexpectedValueException;
+import dev.inlay.state.internal.QueryScope;
 import dev.inlay.testkit.component.Calls;
 import dev.inlay.testkit.component.Failover;
 import dev.inlay.testkit.component.TestManifest;
@@ -168,6 +169,14 @@ class MongoReplicaSetTests extends StateStoreKit implements WorkflowIndexRules {
 
     private List<String> found(Filter filter) {
         return result(query(filter)).items().stream().map(StoreGetResult::key).toList();
+    }
+
+    @Test
+    void the_pages_of_a_query_have_only_the_keys_of_its_application() {
+        List.of("bank||a", "blog||a", "b.og||a").forEach(key -> save(key, "{}"));
+        StateQuery all = QueryScope.restrict(new StateQuery(null, List.of(), 3, null, Map.of()), "b.og||");
+
+        assertThat(result(store().query(all)).items()).map(StoreGetResult::key).containsExactly("b.og||a");
     }
 
     @Test

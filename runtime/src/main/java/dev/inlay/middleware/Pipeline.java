@@ -1,6 +1,8 @@
 package dev.inlay.middleware;
 
 import dev.inlay.component.ComponentLookup;
+import dev.inlay.error.CommonError;
+import dev.inlay.error.InlayException;
 import dev.inlay.internal.http.AppMiddleware;
 import dev.inlay.message.InvokeRequest;
 import dev.inlay.message.InvokeResponse;
@@ -13,8 +15,8 @@ import org.slf4j.LoggerFactory;
 import reactor.core.publisher.Mono;
 
 /**
- * Runs the handlers whose components are loaded, in order. Components are looked up at every request, so changes take
- * effect with the next request.
+ * Runs its handlers in order. It refuses requests while the component of one is not loaded, because that one may be a guard. Components are
+ * looked up at every request, so changes take effect with the next request.
  */
 final class Pipeline implements MessageFilter, AppMiddleware {
 
@@ -26,7 +28,7 @@ final class Pipeline implements MessageFilter, AppMiddleware {
     private volatile Resolved last = new Resolved(List.of(), List.of());
 
     /** The result of looking up the handlers. */
-    private record Resolved(List<MessageFilter> filters, List<PipelineHandler> skipped) {}
+    private record Resolved(List<MessageFilter> filters, List<PipelineHandler> missing) {}
 
     Pipeline(String name, List<PipelineHandler> handlers, ComponentLookup components) {
         this.name = name;
@@ -36,7 +38,14 @@ final class Pipeline implements MessageFilter, AppMiddleware {
 
     @Override
     public Mono<InvokeResponse> filter(InvokeRequest request, Function<InvokeRequest, Mono<InvokeResponse>> next) {
-        return Mono.defer(() -> MessageFilter.chain(resolve().filters(), next).apply(request));
+        return Mono.defer(() -> {
+            Resolved resolved = resolve();
+            if (resolved.missing().isEmpty()) {
+                return MessageFilter.chain(resolved.filters(), next).apply(request);
+            }
+            request.body().release();
+            return Mono.error(InlayException.of(CommonError.INTERNAL, refusal(resolved.missing())));
+        });
     }
 
     @Override
@@ -46,26 +55,30 @@ final class Pipeline implements MessageFilter, AppMiddleware {
 
     private Resolved resolve() {
         List<MessageFilter> filters = new ArrayList<>(handlers.size());
-        List<PipelineHandler> skipped = new ArrayList<>();
+        List<PipelineHandler> missing = new ArrayList<>();
         for (PipelineHandler handler : handlers) {
             MessageFilter filter = handler.findIn(components);
             if (filter == null) {
-                skipped.add(handler);
+                missing.add(handler);
             } else {
                 filters.add(filter);
             }
         }
-        Resolved resolved = new Resolved(filters, skipped);
+        Resolved resolved = new Resolved(filters, missing);
         if (!resolved.equals(last)) {
             last = resolved;
-            LOG.info(
-                    "Pipeline {} runs {}",
-                    name,
-                    handlers.stream()
-                            .filter(handler -> !skipped.contains(handler))
-                            .toList());
-            skipped.forEach(handler -> LOG.warn("Pipeline {} skips {}, whose component is not loaded", name, handler));
+            if (missing.isEmpty()) {
+                LOG.info("Pipeline {} runs {}", name, handlers);
+            } else {
+                LOG.error("Requests are refused: {}", refusal(missing));
+            }
         }
         return resolved;
+    }
+
+    private String refusal(List<PipelineHandler> missing) {
+        return "the " + name + " pipeline has the handlers " + missing
+                + ", whose components are not loaded (cure: check their names, types"
+                + " and scopes, or remove them from the Configuration)";
     }
 }

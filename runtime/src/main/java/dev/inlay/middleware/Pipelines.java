@@ -11,8 +11,7 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * The pipelines of a Configuration. Their handlers run in the configured order. Handlers whose components are not
- * loaded are skipped with a warning, as in Dapr.
+ * The pipelines of a Configuration. Their handlers run in the configured order.
  *
  * @param server filters requests to the HTTP API: {@code spec.httpPipeline}
  * @param app filters calls to an application that speaks HTTP, and to HTTP endpoints: {@code spec.appHttpPipeline}

@@ -2,6 +2,7 @@ package dev.inlay.middleware;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.inlay.codec.JsonCodec;
 import dev.inlay.component.AppIdentity;
@@ -151,7 +152,7 @@ class PipelinesTests {
     }
 
     @Test
-    void handlersWithoutAMatchingComponentAreSkipped() {
+    void a_handler_without_a_matching_component_refuses_requests() {
         Pipelines pipelines = Pipelines.of(configuration("""
                 httpPipeline:
                   handlers:
@@ -160,7 +161,9 @@ class PipelinesTests {
                   - {name: a, type: middleware.http.stamp, version: v2}
                   - {name: b, type: middleware.http.stamp}
                 """), started("a", "b"));
-        assertThat(path(pipelines.server())).isEqualTo("start>b");
+        assertThatThrownBy(() -> path(pipelines.server()))
+                .hasMessageContaining(
+                        "[absent (middleware.http.stamp), a (middleware.http.bearer), a (middleware.http.stamp/v2)]");
     }
 
     @Test
@@ -175,11 +178,11 @@ class PipelinesTests {
                   - {name: b, type: middleware.http.stamp}
                 """), new CurrentRegistry(() -> current[0]))
                 .server();
-        assertThat(path(pipeline)).isEqualTo("start>a");
+        assertThatThrownBy(() -> path(pipeline)).hasMessageContaining("[b (middleware.http.stamp)]");
         current[0] = second;
         assertThat(path(pipeline)).isEqualTo("start>a>b");
         current[0] = first;
-        assertThat(path(pipeline)).isEqualTo("start>a");
+        assertThatThrownBy(() -> path(pipeline)).hasMessageContaining("[b (middleware.http.stamp)]");
     }
 
     @Test

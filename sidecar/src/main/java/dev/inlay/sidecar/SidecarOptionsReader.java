@@ -11,6 +11,10 @@ import dev.inlay.operator.ControlPlaneOptions;
 import dev.inlay.peer.ServiceAddresses;
 import dev.inlay.process.flag.ParsedFlags;
 import dev.inlay.sidecar.life.ShutdownLimits;
+import java.io.UncheckedIOException;
+import java.net.InetAddress;
+import java.net.NetworkInterface;
+import java.net.SocketException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Arrays;
@@ -30,9 +34,6 @@ import org.slf4j.LoggerFactory;
 final class SidecarOptionsReader {
 
     private static final Logger LOG = LoggerFactory.getLogger(SidecarOptionsReader.class);
-
-    /** Listens on all addresses. */
-    private static final String ALL_ADDRESSES = "";
 
     private static final Duration DEFAULT_GRACE_PERIOD = Duration.ofSeconds(5);
     private static final Duration DEFAULT_PROBE_INTERVAL = Duration.ofSeconds(5);
@@ -223,7 +224,18 @@ final class SidecarOptionsReader {
 
     private List<String> listenAddresses() {
         List<String> addresses = addresses(flags.text("dapr-listen-addresses"));
-        return addresses.isEmpty() ? List.of(ALL_ADDRESSES) : addresses;
+        return addresses.isEmpty() ? loopback() : addresses;
+    }
+
+    /** Also that of IPv6 where it exists, because some SDKs resolve {@code localhost} to it. */
+    private static List<String> loopback() {
+        try {
+            return NetworkInterface.getByInetAddress(InetAddress.ofLiteral("::1")) == null
+                    ? List.of("127.0.0.1")
+                    : List.of("127.0.0.1", "[::1]");
+        } catch (SocketException e) {
+            throw new UncheckedIOException(e);
+        }
     }
 
     private static List<String> addresses(@Nullable String text) {

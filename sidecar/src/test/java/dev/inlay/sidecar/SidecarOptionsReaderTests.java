@@ -38,7 +38,7 @@ class SidecarOptionsReaderTests {
     }
 
     @Test
-    void withoutFlagsEverythingIsAsDaprHasIt() {
+    void without_flags_all_but_the_address_of_the_api_is_as_in_dapr() {
         SidecarOptions options = read();
 
         assertThat(options.runtime().app()).isEqualTo(new AppIdentity("orders", ""));
@@ -47,7 +47,7 @@ class SidecarOptionsReaderTests {
         assertThat(options.api().httpPort()).isEqualTo(3500);
         assertThat(options.api().grpcPort()).isEqualTo(50001);
         assertThat(options.api().publicPort()).isNull();
-        assertThat(options.api().listenAddresses()).containsExactly("");
+        assertThat(options.api().listenAddresses()).contains("127.0.0.1").isSubsetOf("127.0.0.1", "[::1]");
         assertThat(options.api().allowedOrigins()).isEmpty();
         assertThat(options.api().apiToken()).isNull();
         assertThat(options.api().unixDomainSocketFolder()).isNull();

@@ -47,6 +47,7 @@ public final class HttpApiServer implements ApiServer {
     private static final Duration HALF_CLOSE_TIMEOUT = Duration.ofSeconds(5);
 
     private static final Set<String> ALL_ADDRESSES = Set.of("", "0.0.0.0", "::", "[::]");
+    private static final Set<String> LOOPBACK = Set.of("127.0.0.1", "::1", "[::1]", "localhost");
 
     private final ApiOptions options;
     private final String appId;
@@ -122,8 +123,9 @@ public final class HttpApiServer implements ApiServer {
             filters.add(new ApiTokenFilter(token));
         }
         // If a token is required, pages cannot call the API without permission by CORS.
-        CrossOriginGuard guard =
-                origins.rejectsOthers() && token.isEmpty() ? new CrossOriginGuard(origins, anyHost) : null;
+        // Whoever opens a sidecar to the network may put a proxy with a public name in front of it.
+        boolean isOpen = !origins.checksEveryHost() && !LOOPBACK.containsAll(options.listenAddresses());
+        CrossOriginGuard guard = token.isEmpty() ? new CrossOriginGuard(origins, anyHost || isOpen) : null;
         CallLogging logging = options.logCalls() ? builder.logging.withEnabled() : builder.logging;
         List<Route> offered =
                 routes.stream().filter(route -> isOffered(route, builder.rules)).toList();

@@ -9,14 +9,13 @@ import org.jspecify.annotations.Nullable;
  * The origins of web pages that may call the API. Immutable.
  *
  * @param any whether all origins are allowed
- * @param rejectsOthers whether requests from other origins are rejected. Otherwise they are executed as in Dapr, and
- *     only the page cannot read the response
+ * @param checksEveryHost whether a public host name is rejected also by an API that listens beyond loopback
  */
-record Origins(boolean any, boolean rejectsOthers, List<Pattern> patterns) {
+record Origins(boolean any, boolean checksEveryHost, List<Pattern> patterns) {
 
     private static final String ANY = "*";
 
-    /** The entry that rejects requests from all other origins. */
+    /** The entry that allows no origin, and sets {@link #checksEveryHost}. */
     private static final String NONE = "none";
 
     /** A pattern with at most one asterisk: the text before it, and the text after it or null. */
@@ -39,8 +38,8 @@ record Origins(boolean any, boolean rejectsOthers, List<Pattern> patterns) {
     /**
      * Parses a list of origins.
      *
-     * @param allowed origins separated by commas, each with at most one asterisk; {@code *} for all; {@code none} to
-     *     reject the requests of all other pages
+     * @param allowed origins separated by commas, each with at most one asterisk; {@code *} for all; {@code none}
+     *     for no other
      */
     static Origins of(String allowed) {
         List<String> listed = new ArrayList<>();

@@ -22,7 +22,7 @@ final class AccessPolicies {
         return inForce;
     }
 
-    /** As in Dapr, an invalid policy is skipped, and its last valid version stays in force. */
+    /** The last valid version of an invalid policy stays in force. Without one it allows nothing, whereas Dapr would allow everything. */
     synchronized void update(List<Resource> changed) {
         if (changed.equals(resources)) {
             return;
@@ -34,17 +34,11 @@ final class AccessPolicies {
             AccessPolicy policy = new AccessPolicy(resource, faults);
             if (!faults.isEmpty()) {
                 LOG.error("WorkflowAccessPolicy \"{}\" failed validation, skipping: {}", resource.name(), faults);
-                policy = inForce.get(resource.name());
+                policy = inForce.getOrDefault(resource.name(), policy);
             }
-            if (policy != null) {
-                valid.put(resource.name(), policy);
-            }
+            valid.put(resource.name(), policy);
         }
         inForce = Map.copyOf(valid);
-        if (valid.isEmpty() && !changed.isEmpty()) {
-            LOG.warn("No WorkflowAccessPolicy is valid, so other applications can start and manage all workflows"
-                    + " (cure: correct the faults above)");
-        }
         LOG.info("Loaded {} workflow access policy resource(s)", valid.size());
     }
 }

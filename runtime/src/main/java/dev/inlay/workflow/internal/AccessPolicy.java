@@ -40,13 +40,16 @@ final class AccessPolicy {
     private final String name;
     private final List<Grant> grants = new ArrayList<>();
 
-    /** @param faults gets what Dapr's schema rejects. The policy must not be used then */
+    /** @param faults gets what Dapr's schema rejects. The policy then allows nothing */
     AccessPolicy(Resource resource, List<Fault> faults) {
         this.name = resource.name();
         ManifestFields.of(resource.source(), resource.body(), faults)
                 .child("spec")
                 .items("rules")
                 .forEach(this::addRule);
+        if (!faults.isEmpty()) {
+            grants.clear();
+        }
     }
 
     private void addRule(ManifestFields rule) {

@@ -129,10 +129,13 @@ class CrossOriginGuardTests {
     }
 
     @Test
-    void requests_of_pages_are_accepted_by_default_as_in_dapr() {
+    void requests_of_pages_are_rejected_by_default() {
         start("", null);
 
-        assertThat(call(HttpMethod.POST, "/v1.0/invoke/x/method/m", "any.example", "https://any.example", "cross-site"))
-                .isEqualTo(200);
+        assertThat(call(HttpMethod.POST, "/v1.0/invoke/x/method/m", "localhost", "https://any.example", "cross-site"))
+                .isEqualTo(403);
+        assertThat(call(HttpMethod.GET, "/v1.0/metadata", "any.example", null, null))
+                .isEqualTo(403);
+        assertThat(called).isEmpty();
     }
 }

@@ -196,6 +196,13 @@ class AccessPolicyTests {
     }
 
     @Test
+    void an_invalid_first_policy_allows_nothing() {
+        allow("*", "raise", "misspelt");
+
+        assertDenied(() -> call(SHOP, "a", Protocol.ADD_EVENT, RAISED), "app 'shop' operation 'raise'");
+    }
+
+    @Test
     void anInvalidPolicyLeavesItsLastVersionInForce() {
         allow("*", "get");
 

@@ -52,7 +52,7 @@ public final class DaprdFlags {
             text(
                     "dapr-listen-addresses",
                     "",
-                    "Addresses of the HTTP and gRPC API, separated by commas; all by default"),
+                    "Addresses of the HTTP and gRPC API, separated by commas; loopback by default"),
             text("dapr-public-port", "", "Port that serves health and metadata only; none by default"),
             text("dapr-public-listen-address", "", "Address of the public port; all by default"),
             text("dapr-internal-grpc-port", "", "Port for other instances; any free one by default"),

@@ -10,8 +10,8 @@ import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The address that identifies a client, by Dapr's rules: the one that the last proxy added to the headers, else the
- * other end of the connection.
+ * The address that identifies a client, which is the one that the last proxy added to the headers, else the
+ * other end of the connection. A client with a public address is no proxy, and could forge the headers.
  */
 final class ClientAddress {
 
@@ -25,6 +25,10 @@ final class ClientAddress {
      * of it.
      */
     static String of(MessageHeaders headers, @Nullable InetSocketAddress connection) {
+        InetAddress address = connection == null ? null : connection.getAddress();
+        if (address != null && !isPrivate(address)) {
+            return canonical(address.getHostAddress());
+        }
         String forwarded = last(headers.first("x-forwarded-for"));
         if (!forwarded.isEmpty()) {
             return canonical(forwarded);
@@ -33,8 +37,16 @@ final class ClientAddress {
         if (real != null && !real.isBlank()) {
             return canonical(real.strip());
         }
-        InetAddress address = connection == null ? null : connection.getAddress();
         return address == null ? UNKNOWN : canonical(address.getHostAddress());
+    }
+
+    /** Also the ranges 100.64.0.0/10 and fc00::/7, which clusters use for their pods. */
+    private static boolean isPrivate(InetAddress address) {
+        byte[] bytes = address.getAddress();
+        return address.isLoopbackAddress()
+                || address.isSiteLocalAddress()
+                || address.isLinkLocalAddress()
+                || (bytes.length == 4 ? bytes[0] == 100 && (bytes[1] & 0xc0) == 64 : (bytes[0] & 0xfe) == 0xfc);
     }
 
     private static String last(@Nullable String list) {

@@ -23,7 +23,7 @@ public final class SmtpBindingFactory implements ComponentFactory {
                 MetadataField.string("user"),
                 MetadataField.string("password").asSensitive(),
                 MetadataField.string("tls")
-                        .oneOf("auto", "starttls", "implicit")
+                        .oneOf("auto", "starttls", "implicit", "optional")
                         .withDefault("auto"),
                 MetadataField.string("caCert"),
                 MetadataField.bool("skipTLSVerify").withDefault("false"),

@@ -8,6 +8,7 @@ import jakarta.mail.AuthenticationFailedException;
 import jakarta.mail.MessagingException;
 import jakarta.mail.Session;
 import java.io.IOException;
+import java.net.InetAddress;
 import java.security.GeneralSecurityException;
 import java.time.Duration;
 import java.util.List;
@@ -73,7 +74,13 @@ final class SmtpServer {
         BiConsumer<String, Object> set = (name, value) -> properties.put("mail.smtp." + name, value);
         set.accept("ssl.enable", isImplicit);
         set.accept("starttls.enable", !isImplicit);
-        set.accept("starttls.required", requiresStartTls);
+        // Whoever is on the way to another machine could read the mail, or remove the server's offer of STARTTLS.
+        set.accept(
+                "starttls.required",
+                requiresStartTls
+                        || (!isImplicit
+                                && text("tls").equalsIgnoreCase("auto")
+                                && !InetAddress.getByName(host).isLoopbackAddress()));
         set.accept("ssl.protocols", "TLSv1.3 TLSv1.2");
         // Otherwise a failed handshake is repeated with the JVM's certificates.
         set.accept("socketFactory.fallback", false);

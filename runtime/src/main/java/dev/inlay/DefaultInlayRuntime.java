@@ -5,6 +5,7 @@ import dev.inlay.api.ApiBackend;
 import dev.inlay.api.Shutdown;
 import dev.inlay.app.AppChannel;
 import dev.inlay.app.AppHealth;
+import dev.inlay.binding.internal.BindingRegistry;
 import dev.inlay.block.ActorServices;
 import dev.inlay.block.BlockContext;
 import dev.inlay.block.BlockInstances;
@@ -24,6 +25,7 @@ import dev.inlay.configuration.ConfigurationBlock;
 import dev.inlay.health.Readiness;
 import dev.inlay.internal.concurrent.Lazy;
 import dev.inlay.internal.contract.Contracts;
+import dev.inlay.internal.deadletter.KeptEvents;
 import dev.inlay.job.internal.encryption.EncryptingScheduler;
 import dev.inlay.metadata.DefaultMetadata;
 import dev.inlay.metadata.MetadataClient;
@@ -41,6 +43,7 @@ import dev.inlay.peer.RemoteApps;
 import dev.inlay.peer.internal.ActorCallEncoding;
 import dev.inlay.peer.internal.RuleDirectory;
 import dev.inlay.pubsub.RawPublishClient;
+import dev.inlay.pubsub.TopicRegistry;
 import dev.inlay.resiliency.ReplaceablePolicies;
 import dev.inlay.scheduler.JobScheduler;
 import dev.inlay.state.ActorStore;
@@ -176,12 +179,19 @@ final class DefaultInlayRuntime implements InlayRuntime {
                 // Changes of configuration go to each subscriber, so they are no work that another instance could do.
                 block -> !topology.isClient() || block instanceof ConfigurationBlock);
         blocks.findClient(RuleDirectory.User.class).ifPresent(topology::shareRoutingRules);
+        blocks.findClient(KeptEvents.class)
+                .ifPresent(
+                        events -> events.deliverTo(receiverOf(TopicRegistry.class), receiverOf(BindingRegistry.class)));
         blocks.findClient(Contracts.class).ifPresent(topology::shareContracts);
         this.hotReload =
                 hotReload(builder, manifests.usable(), new RuntimeReload(builder, policies, blocks, this::replacePlan));
         this.metadata = new DefaultMetadata(
                 options.app(), version(), registry, this::resources, builder.appConnection, this::subscriptionErrors);
         this.proxies = new GrpcProxyFactory(options.app(), () -> channel, transport, resolution, policies, time);
+    }
+
+    private KeptEvents.@Nullable Receiver receiverOf(Class<?> client) {
+        return blocks.findClient(client).orElse(null) instanceof KeptEvents.Receiver receiver ? receiver : null;
     }
 
     private ActorServices actorServices(InlayRuntimes.Builder builder) {

@@ -9,6 +9,7 @@ import dev.inlay.component.ComponentContext;
 import dev.inlay.component.ComponentHandle;
 import dev.inlay.error.ErrorMessages;
 import dev.inlay.internal.contract.NotUnderstoodException;
+import dev.inlay.internal.deadletter.KeptEvents;
 import dev.inlay.internal.deadletter.UndeliverableException;
 import dev.inlay.internal.delivery.HandBackException;
 import dev.inlay.internal.event.EventHeaders;
@@ -64,14 +65,14 @@ record BindingReader(String name, BlockContext context, BindingReceivers receive
         DeadLetterBinding deadLetters = DeadLetterBinding.of(component, receivers.outputs());
         if (deadLetters == null) {
             // Where other events can pass it, only a controller's response is known well enough to give an event up.
-            boolean dropsUnreadable = isSequential || receivers.routes() != null;
+            boolean givesUpUnreadable = isSequential || receivers.routes() != null;
             String cure = isSequential
                     ? "; later events wait for it (cure: the field " + DeadLetterBinding.FIELD + " in the manifest)"
                     : "";
             return receivers
-                    .find(component, dropsUnreadable)
+                    .find(component, givesUpUnreadable)
                     .map(receiver -> event -> deliver(receiver, event, cure)
-                            .onErrorResume(UndeliverableException.class, this::drop)
+                            .onErrorResume(UndeliverableException.class, refusal -> keep(event, refusal))
                             // After a failure, some bindings would give the event up.
                             .onErrorMap(
                                     NotUnderstoodException.class,
@@ -91,13 +92,16 @@ record BindingReader(String name, BlockContext context, BindingReceivers receive
     }
 
     /** It would fail in the same way again, and can hold up the later events. */
-    private Mono<byte[]> drop(UndeliverableException refusal) {
-        LOG.warn(
-                "An event of binding {} is not delivered again: {} (to keep such events, set {} in the manifest)",
-                name,
-                ErrorMessages.of(refusal),
-                DeadLetterBinding.FIELD);
-        return Mono.empty();
+    private Mono<byte[]> keep(BindingEvent event, UndeliverableException refusal) {
+        String reason = ErrorMessages.of(refusal);
+        return new KeptEvents.Event(name, null, null, reason, event.metadata(), event.data())
+                .keepIn(context.scheduler())
+                .doOnSuccess(_ -> LOG.warn("An event of binding {} is kept as a failed trigger: {}", name, reason))
+                .onErrorMap(error -> new HandBackException(reason + "; it cannot be kept: " + ErrorMessages.of(error)
+                        + " (cure: the field " + DeadLetterBinding.FIELD + " in the manifest)"))
+                .doOnError(
+                        error -> LOG.error("An event of binding {} is not acknowledged: {}", name, error.getMessage()))
+                .then(Mono.empty());
     }
 
     private void countDeadLetter() {
@@ -106,9 +110,14 @@ record BindingReader(String name, BlockContext context, BindingReceivers receive
 
     private Mono<byte[]> deliver(BindingReceivers.Receiver receiver, BindingEvent event, String cure) {
         return Mono.defer(() -> context.telemetry()
-                        .observeInbound(BindingBlock.INPUT, name, name, headers(event), headers -> context.policies()
-                                .forComponentInbound(name, ComponentKind.BINDING)
-                                .run(() -> attempt(receiver, event, headers), new DeliveryOutcomes<>(true))))
+                        .observeInbound(
+                                BindingBlock.INPUT,
+                                name,
+                                name,
+                                headers(event),
+                                headers -> context.policies()
+                                        .forComponentInbound(name, ComponentKind.BINDING)
+                                        .run(() -> attempt(receiver, event, headers), new DeliveryOutcomes<>(true))))
                 .filter(response -> response.length > 0)
                 .doOnError(
                         error -> !(error instanceof HandBackException || error instanceof NotUnderstoodException),

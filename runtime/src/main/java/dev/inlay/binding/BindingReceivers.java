@@ -11,7 +11,7 @@ import dev.inlay.codec.CodecException;
 import dev.inlay.codec.JsonText;
 import dev.inlay.component.ComponentContext;
 import dev.inlay.error.ErrorMessages;
-import dev.inlay.internal.delivery.MessagePosition;
+import dev.inlay.internal.deadletter.UndeliverableException;
 import dev.inlay.internal.event.EventHeaders;
 import dev.inlay.message.InvokeRequest;
 import dev.inlay.message.MessageBody;
@@ -55,9 +55,9 @@ record BindingReceivers(
     /**
      * Empty if the application does not want the events. Fails if it does not say.
      *
-     * @param dropsUnreadable whether an event counts as handled if an HTTP application cannot read its data
+     * @param givesUpUnreadable whether to stop delivering an event if an HTTP application cannot read its data
      */
-    Mono<Receiver> find(ComponentContext binding, boolean dropsUnreadable) {
+    Mono<Receiver> find(ComponentContext binding, boolean givesUpUnreadable) {
         String name = binding.name();
         BindingRegistry.Handler handler = handlers.get(name);
         if (handler != null) {
@@ -70,10 +70,10 @@ record BindingReceivers(
         }
         String route = route(binding);
         if (routes != null) {
-            return Mono.justOrEmpty(routes.path(route)).map(path -> byHttp(application, path, dropsUnreadable));
+            return Mono.justOrEmpty(routes.path(route)).map(path -> byHttp(application, path, givesUpUnreadable));
         }
         BindingCallbacks callbacks = BindingCallbacks.of(application);
-        Receiver receiver = callbacks == null ? byHttp(application, route, dropsUnreadable) : byGrpc(callbacks, name);
+        Receiver receiver = callbacks == null ? byHttp(application, route, givesUpUnreadable) : byGrpc(callbacks, name);
         if (Directions.isNamed(binding, Directions.INPUT)) {
             return Mono.just(receiver);
         }
@@ -107,7 +107,7 @@ record BindingReceivers(
         return AppRoute.request(context.app().appId(), verb, route);
     }
 
-    private Receiver byHttp(AppChannel application, String route, boolean dropsUnreadable) {
+    private Receiver byHttp(AppChannel application, String route, boolean givesUpUnreadable) {
         return (event, headers) -> application
                 .invoke(request("POST", route)
                         .withHeaders(application.encode(forHttp(headers)))
@@ -118,24 +118,12 @@ record BindingReceivers(
                         return response.body().toBytes(context.maxBodySize()).onErrorReturn(NO_DATA);
                     }
                     response.body().release();
-                    if (dropsUnreadable && isUnreadable(event, response.status())) {
-                        return drop(route, response.status());
+                    if (givesUpUnreadable && isUnreadable(event, response.status())) {
+                        return Mono.error(new UndeliverableException("it is no JSON object or array, and " + route
+                                + " responded with status " + response.status()));
                     }
                     return Mono.error(rejection(route, response.status()));
                 });
-    }
-
-    private static Mono<byte[]> drop(String route, int status) {
-        return Mono.deferContextual(view -> {
-            LOG.warn(
-                    "An event of a binding{} is not delivered again: it is no JSON object or array, and {} responded with status {}"
-                            + " (to keep such events, set {} in the manifest)",
-                    MessagePosition.forLog(view),
-                    route,
-                    status,
-                    DeadLetterBinding.FIELD);
-            return Mono.just(NO_DATA);
-        });
     }
 
     /**

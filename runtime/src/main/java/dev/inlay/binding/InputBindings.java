@@ -6,6 +6,7 @@ import dev.inlay.block.BlockContext;
 import dev.inlay.block.internal.ComponentSubscription;
 import dev.inlay.component.ComponentContext;
 import dev.inlay.component.ComponentHandle;
+import dev.inlay.internal.deadletter.KeptEvents;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.Map;
@@ -23,7 +24,7 @@ import reactor.core.publisher.Mono;
  *
  * <p>Invariant: {@link #active} is empty unless the runtime may call the application. Thread-safe.
  */
-final class InputBindings implements BindingRegistry {
+final class InputBindings implements BindingRegistry, KeptEvents.Receiver {
 
     private static final Logger LOG = LoggerFactory.getLogger(InputBindings.class);
 
@@ -97,6 +98,16 @@ final class InputBindings implements BindingRegistry {
                     .flatMap(delivery -> delivery.handle(event))
                     .then();
         });
+    }
+
+    @Override
+    public boolean mayKeepEvents() {
+        return !handlers.isEmpty();
+    }
+
+    @Override
+    public Mono<Void> deliverAgain(KeptEvents.Event event) {
+        return deliver(event.component(), new BindingEvent(event.data(), event.metadata()));
     }
 
     private BindingReader reader(String binding) {

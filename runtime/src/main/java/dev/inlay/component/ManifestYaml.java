@@ -2,6 +2,8 @@ package dev.inlay.component;
 
 import dev.inlay.internal.yaml.YamlLimits;
 import dev.inlay.internal.yaml.YamlText;
+import java.util.HashSet;
+import java.util.List;
 import java.util.Set;
 import java.util.regex.Pattern;
 import org.yaml.snakeyaml.LoaderOptions;
@@ -9,8 +11,10 @@ import org.yaml.snakeyaml.constructor.BaseConstructor;
 import org.yaml.snakeyaml.constructor.ConstructorException;
 import org.yaml.snakeyaml.constructor.SafeConstructor;
 import org.yaml.snakeyaml.error.Mark;
+import org.yaml.snakeyaml.nodes.MappingNode;
 import org.yaml.snakeyaml.nodes.Node;
 import org.yaml.snakeyaml.nodes.NodeId;
+import org.yaml.snakeyaml.nodes.ScalarNode;
 import org.yaml.snakeyaml.nodes.Tag;
 import org.yaml.snakeyaml.resolver.Resolver;
 
@@ -67,6 +71,17 @@ final class ManifestYaml {
             super(limits);
             // The entry for the null tag rejects all tags without an entry.
             yamlConstructors.keySet().removeIf(tag -> tag != null && !JSON_TYPES.contains(tag));
+        }
+
+        /** A key that is repeated with the same value leaves no doubt, and Dapr accepts it. */
+        @Override
+        protected void processDuplicateKeys(MappingNode node, boolean forceStringKeys) {
+            Set<List<String>> seen = new HashSet<>();
+            node.getValue()
+                    .removeIf(entry -> entry.getKeyNode() instanceof ScalarNode key
+                            && entry.getValueNode() instanceof ScalarNode value
+                            && !seen.add(List.of(key.getValue(), value.getValue())));
+            super.processDuplicateKeys(node, forceStringKeys);
         }
 
         @Override

@@ -11,6 +11,7 @@ import dev.inlay.job.internal.DeclaredJobs;
 import dev.inlay.job.internal.run.DataTypes;
 import dev.inlay.job.internal.run.JobDefinition;
 import dev.inlay.job.internal.run.JobRegistry;
+import dev.inlay.job.internal.run.OwnKeys;
 import dev.inlay.job.internal.run.TaskListener;
 import dev.inlay.job.internal.run.TaskRecorder;
 import dev.inlay.job.internal.trigger.TaskNames;
@@ -125,9 +126,14 @@ record DefaultJobClient(
 
     Mono<TaskReceipt> store(dev.inlay.scheduler.Job task) {
         String name = task.key().name();
-        return writer().store(task)
+        Mono<TaskReceipt> write = Mono.defer(() -> writer().store(task))
                 .map(outcome -> new TaskReceipt(name, outcome, false))
                 .onErrorMap(error -> explain("enqueue", name, error));
+        return TaskNames.hasKey(name)
+                ? Mono.deferContextual(caller -> OwnKeys.holdBack(task, caller, write)
+                        ? Mono.just(new TaskReceipt(name, TaskReceipt.Outcome.FOLLOWS, false))
+                        : write)
+                : write;
     }
 
     TaskWriter writer() {

@@ -8,6 +8,7 @@ import dev.inlay.block.BuildingBlock;
 import dev.inlay.block.NoSettings;
 import dev.inlay.codec.internal.CheckedCodec;
 import dev.inlay.internal.contract.Contracts;
+import dev.inlay.internal.deadletter.KeptEvents;
 import dev.inlay.job.internal.DeclaredJobs;
 import dev.inlay.job.internal.control.ContractDocument;
 import dev.inlay.job.internal.run.JobRegistry;
@@ -59,15 +60,18 @@ public final class JobBlock implements BuildingBlock<NoSettings> {
         contracts.onHistory(handlers::adoptNames);
         DefaultJobClient typed =
                 new DefaultJobClient(raw, scheduler, handlers, contracts, CheckedCodec.ofStored(context.json()));
-        BooleanSupplier canDeliver = () -> context.application().get() != null || !handlers.isEmpty();
+        KeptEvents events = new KeptEvents();
+        BooleanSupplier canDeliver =
+                () -> context.application().get() != null || !handlers.isEmpty() || events.areExpected();
         return new Instance(
                 scheduler,
                 handlers,
                 contracts,
                 context.time(),
                 canDeliver,
-                new JobDelivery(context, handlers, declared),
+                new JobDelivery(context, handlers, declared, events),
                 List.of(
+                        events,
                         typed,
                         raw,
                         declared,

@@ -7,6 +7,7 @@ import dev.inlay.app.internal.Unreachable;
 import dev.inlay.block.BlockContext;
 import dev.inlay.error.ErrorMessages;
 import dev.inlay.internal.call.RunAbortedException;
+import dev.inlay.internal.deadletter.KeptEvents;
 import dev.inlay.internal.schedule.JobNotFoundException;
 import dev.inlay.internal.schedule.Outcome;
 import dev.inlay.internal.schedule.OutcomeException;
@@ -37,7 +38,8 @@ import reactor.core.publisher.Mono;
  *
  * @param handlers the handlers in this process
  */
-record JobDelivery(BlockContext context, JobRegistry handlers, DeclaredJobs declared) implements JobHandler {
+record JobDelivery(BlockContext context, JobRegistry handlers, DeclaredJobs declared, KeptEvents events)
+        implements JobHandler {
 
     private static final Logger LOG = LoggerFactory.getLogger("dapr.runtime.scheduler.cluster");
 
@@ -62,6 +64,9 @@ record JobDelivery(BlockContext context, JobRegistry handlers, DeclaredJobs decl
     @Override
     public Mono<Void> trigger(DueJob job) {
         String name = job.key().name();
+        if (name.startsWith(KeptEvents.PREFIX)) {
+            return deliverKeptEvent(job);
+        }
         JobRegistry.Handler handler = handlers.handlerOf(name);
         if (handler == null && TaskNames.methodOf(name) != null) {
             return Mono.error(UndeliveredException.declined(
@@ -75,6 +80,18 @@ record JobDelivery(BlockContext context, JobRegistry handlers, DeclaredJobs decl
                 .flatMap(isDeclared -> isDeclared
                         ? Mono.error(new OutcomeException(Outcome.DECLARED_ELSEWHERE))
                         : run(job, null, null));
+    }
+
+    /** The first trigger only makes the event a failed trigger, which Dapr's scheduler cannot. */
+    private Mono<Void> deliverKeptEvent(DueJob job) {
+        return Mono.deferContextual(scheduler -> {
+            KeptEvents.Event event = KeptEvents.Event.of(job.data());
+            Mono<Void> delivery = job.isRetry() || !scheduler.hasKey(TriggerAttempt.class)
+                    ? events.deliverAgain(event)
+                    : Mono.error(new IllegalStateException(event.describe()));
+            return delivery.onErrorMap(error -> new OutcomeException(
+                    new Outcome(Outcome.Kind.FAILED, ErrorMessages.of(error), new Outcome.RetryDecision(null))));
+        });
     }
 
     private Mono<Void> run(DueJob job, @Nullable MethodRunner method, @Nullable JobHandler function) {
@@ -174,7 +191,7 @@ record JobDelivery(BlockContext context, JobRegistry handlers, DeclaredJobs decl
                 });
     }
 
-    /** Status 404 ends a trigger, as in Dapr. Unless it is known to come from a route, the other instances get the job first. */
+    /** Status 404 is not retried, as in Dapr. It makes a failed trigger; unless it is known to come from a route, the other instances get the job first. */
     private Mono<Void> notFound(String name) {
         AppChannel application = context.application().get();
         boolean hasRoute = application != null && application.reportsRoutes();
@@ -183,7 +200,11 @@ record JobDelivery(BlockContext context, JobRegistry handlers, DeclaredJobs decl
                 name,
                 NOT_FOUND,
                 hasRoute ? "" : cure(name));
-        return hasRoute ? Mono.empty() : Mono.error(new JobNotFoundException());
+        return Mono.error(
+                hasRoute
+                        ? new OutcomeException(new Outcome(
+                                Outcome.Kind.FAILED, Outcome.NOT_FOUND.reason(), new Outcome.RetryDecision(null)))
+                        : new JobNotFoundException());
     }
 
     /** During a rolling deployment, an instance of the other version may have one. */

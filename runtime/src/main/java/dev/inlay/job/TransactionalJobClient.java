@@ -8,7 +8,6 @@ import dev.inlay.internal.failure.CallerErrors;
 import dev.inlay.job.JobChange.Operation;
 import dev.inlay.job.internal.JobOutbox;
 import dev.inlay.job.internal.TaskSink;
-import dev.inlay.job.internal.encryption.EncryptingScheduler;
 import dev.inlay.job.internal.run.SchedulerSupport;
 import dev.inlay.job.internal.run.TaskListener;
 import dev.inlay.job.internal.trigger.TaskNames;
@@ -214,7 +213,6 @@ record TransactionalJobClient(
             immediate.scheduler().checkStore();
             JobNames.check(job.key());
             TriggerTimes.checkLimits(job);
-            EncryptingScheduler.checkData(job);
             int size = job.data().value().length;
             if (size > MAX_DATA) {
                 throw new IllegalArgumentException("the data of the job '" + name + "' have " + size

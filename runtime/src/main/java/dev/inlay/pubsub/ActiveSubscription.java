@@ -72,6 +72,11 @@ final class ActiveSubscription implements InternalSubscription, ComponentSubscri
         subscription = changed;
     }
 
+    /** Delivers a message that does not come from the broker. */
+    Mono<Void> deliver(BrokerMessage message) {
+        return Mono.defer(() -> delivery.handle(message));
+    }
+
     void start() {
         session.start();
     }

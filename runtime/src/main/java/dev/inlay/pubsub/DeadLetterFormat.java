@@ -23,8 +23,9 @@ record DeadLetterFormat(String appId, Subscription subscription) {
     }
 
     /** The message that replays a dead letter. It has no time to live, because the first one may be over. */
-    BrokerMessage replayed(BrokerMessage letter, String topic) {
+    BrokerMessage replayed(BrokerMessage letter, String topic, String group) {
         Map<String, String> metadata = plain(letter.metadata());
+        metadata.put(DeadLetterMetadata.REPLAY_FOR, DeadLetterMetadata.subscriber(appId, group));
         metadata.keySet().removeIf(name -> EXPIRATION.equals(BinaryMode.attribute(name)));
         Map<String, byte[]> event = subscription.isRaw() ? new HashMap<>() : attributes(letter);
         return new BrokerMessage(

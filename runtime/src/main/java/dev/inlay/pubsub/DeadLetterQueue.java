@@ -90,7 +90,9 @@ record DeadLetterQueue(
                 letter -> cipher.decrypt(letter)
                         .onErrorMap(error -> notPublished(subscription.topic(), error))
                         .flatMap(plain -> cipher.send(
-                                format.replayed(plain, origin), component, sent -> publish(sent, subscription.topic())))
+                                format.replayed(plain, origin, PeerRules.group(subscription, component)),
+                                component,
+                                sent -> publish(sent, subscription.topic())))
                         .doOnSuccess(done -> progress.run()));
     }
 

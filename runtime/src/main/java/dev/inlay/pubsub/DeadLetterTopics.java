@@ -13,10 +13,8 @@ import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.BiFunction;
-import java.util.function.Predicate;
 import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -34,19 +32,12 @@ final class DeadLetterTopics implements RawTopicClient {
     private final BlockContext context;
     private final EventCipher cipher;
     private final Supplier<List<Subscription>> subscriptions;
-    private final Predicate<Subscription> isOfListeners;
 
     /** The end of the latest replay or discard, by component and dead letter topic. */
     private final Map<List<String>, Mono<Void>> changes = new HashMap<>();
 
-    /** @param isOfListeners whether a subscription is one of this process, whose unreadable events any broker may keep */
-    DeadLetterTopics(
-            BlockContext context,
-            EventCipher cipher,
-            Supplier<List<Subscription>> subscriptions,
-            Predicate<Subscription> isOfListeners) {
+    DeadLetterTopics(BlockContext context, EventCipher cipher, Supplier<List<Subscription>> subscriptions) {
         this.cipher = cipher;
-        this.isOfListeners = isOfListeners;
         this.context = context;
         this.subscriptions = subscriptions;
     }
@@ -76,24 +67,18 @@ final class DeadLetterTopics implements RawTopicClient {
     }
 
     private Mono<Long> deadLetterCount(Subscription subscription) {
-        return Mono.justOrEmpty(withDeadLetters(subscription))
-                .flatMap(keeping -> queue(keeping, false))
+        return queue(withDeadLetters(subscription), false)
                 .zipWhen(DeadLetterQueue::total)
                 .timeout(PATIENCE, context.time().scheduler())
                 .flatMap(found -> found.getT1().count(found.getT2()))
                 .filter(count -> count > 0 || !subscription.deadLetterTopic().isEmpty());
     }
 
-    /** The subscription with the topic that has its dead letters; empty if it cannot have any. */
-    private Optional<Subscription> withDeadLetters(Subscription subscription) {
-        if (!subscription.deadLetterTopic().isEmpty()) {
-            return Optional.of(subscription);
-        }
-        ComponentHandle<MessageBroker> handle = context.components().find(MessageBroker.class, subscription.pubsub());
-        boolean hasOwnTopic = handle != null && OwnDeadLetters.placeOf(handle.ifReady()) == OwnDeadLetters.Place.TOPIC;
-        return hasOwnTopic || isOfListeners.test(subscription)
-                ? Optional.of(subscription.withDeadLetterTopic(OwnDeadLetters.TOPIC))
-                : Optional.empty();
+    /** The subscription with the topic that has its dead letters. */
+    private static Subscription withDeadLetters(Subscription subscription) {
+        return subscription.deadLetterTopic().isEmpty()
+                ? subscription.withDeadLetterTopic(OwnDeadLetters.TOPIC)
+                : subscription;
     }
 
     private Mono<ComponentHandle<MessageBroker>> handle(Subscription subscription) {
@@ -150,12 +135,11 @@ final class DeadLetterTopics implements RawTopicClient {
                 .filter(one -> one.pubsub().equals(pubsub) && one.topic().equals(topic))
                 // A stream can subscribe to the same topic.
                 .sorted(Comparator.comparing(one -> one.deadLetterTopic().isEmpty()))
-                .flatMap(one -> withDeadLetters(one).stream())
+                .map(DeadLetterTopics::withDeadLetters)
                 .findFirst()
                 .orElseThrow(() -> InlayException.of(
                         CommonError.BAD_REQUEST,
-                        "topic '" + topic + "' of '" + pubsub
-                                + "' (expected: a subscription of this application with a dead letter topic)")));
+                        "topic '" + topic + "' of '" + pubsub + "' (expected: a subscription of this application)")));
     }
 
     @Override

@@ -5,11 +5,11 @@ import dev.inlay.component.ComponentHandle;
 import dev.inlay.error.ErrorMessages;
 import dev.inlay.internal.concurrent.RateLimit;
 import dev.inlay.internal.deadletter.DeadLetterMetadata;
+import dev.inlay.internal.deadletter.KeptEvents;
 import dev.inlay.internal.deadletter.OwnDeadLetters;
 import dev.inlay.internal.deadletter.OwnDeadLetters.Place;
 import dev.inlay.internal.deadletter.UndeliverableException;
 import dev.inlay.internal.delivery.HandBackException;
-import dev.inlay.internal.encryption.Keyring;
 import dev.inlay.telemetry.internal.FailureListener;
 import java.time.Duration;
 import org.jspecify.annotations.Nullable;
@@ -59,40 +59,16 @@ final class DeadLetters {
         FailureListener.of(context.telemetry()).deadLetterPublished(subscription.pubsub(), subscription.topic());
     }
 
-    /** Whether {@link #addUndeliverable} keeps this message. */
-    boolean keepsUndeliverable(BrokerMessage message) {
+    /** Whether the subscription or its broker has a place for a message that cannot be routed. */
+    boolean hasPlaceFor(BrokerMessage message) {
         return isEnabled() || place(message) != Place.NONE;
     }
 
-    /** Says what {@link #addUndeliverable} does with this message, for the log. */
-    String fateOfUndeliverable(BrokerMessage message) {
-        if (isEnabled()) {
-            return "it goes to the topic " + subscription.deadLetterTopic();
-        }
-        return switch (place(message)) {
-            case TOPIC -> "it is kept as a dead letter in the topic " + OwnDeadLetters.TOPIC + " if there is room";
-            case SERVER -> "it goes to the dead letters of the broker, if the broker has any";
-            case NONE -> "it is dropped, because the subscription has no deadLetterTopic";
-        };
-    }
-
-    /** As {@link #add}, but without a dead letter topic the message goes to the broker's own place, if there is one. */
+    /** As {@link #addUnread}, for a message that cannot be read or routed. The dead letters of the server come first. */
     Mono<Void> addUndeliverable(BrokerMessage message, String reason) {
-        if (isEnabled()) {
-            return add(message, reason);
-        }
-        ComponentHandle<MessageBroker> handle = handle();
-        if (handle == null) {
-            return Mono.empty();
-        }
-        // During a reload, the message must not be dropped because the new version of the broker is not ready yet.
-        return handle.whenReady()
-                .flatMap(broker -> switch (place(broker, message)) {
-                    case TOPIC -> addToOwnTopic(handle, broker, message, reason).then();
-                    case SERVER -> Mono.<Void>error(new UndeliverableException());
-                    case NONE -> Mono.<Void>empty();
-                })
-                .timeout(LIMIT, context.time().scheduler());
+        return !isEnabled() && place(message) == Place.SERVER
+                ? Mono.error(new UndeliverableException())
+                : addUnread(message, reason);
     }
 
     private Place place(BrokerMessage message) {
@@ -125,20 +101,30 @@ final class DeadLetters {
 
     /**
      * As {@link #add}, for an event that other code of the application may be able to handle. Without a dead letter topic it goes to
-     * {@link OwnDeadLetters#TOPIC}, also in a broker that does not keep other messages there.
-     *
-     * @param waits whether the broker is to deliver the event again if it cannot be kept
+     * {@link OwnDeadLetters#TOPIC}, or else becomes one of the {@link KeptEvents}, or else stays in the broker.
      */
-    Mono<Void> addUnread(BrokerMessage message, String reason, boolean waits) {
+    Mono<Void> addUnread(BrokerMessage message, String reason) {
         ComponentHandle<MessageBroker> handle = handle();
         // A dead letter is kept already, and a subscriber of that topic would get each copy again.
         if (isEnabled() || handle == null || DeadLetterMetadata.isDeadLetter(message.metadata())) {
             return add(message, reason);
+        } else if (isInMemory(handle)) {
+            LOG.warn(
+                    "An event of topic {} in {} is dropped, because the broker stores nothing",
+                    subscription.topic(),
+                    subscription.pubsub());
+            return Mono.empty();
         }
+        // During a reload, the message must not be dropped because the new version of the broker is not ready yet.
         return handle.whenReady()
                 .timeout(LIMIT, context.time().scheduler())
                 .flatMap(broker -> addToOwnTopic(handle, broker, message, reason)
-                        .flatMap(isKept -> isKept ? Mono.fromRunnable(this::logKept) : notKept(broker, reason, waits)));
+                        .flatMap(isKept ->
+                                isKept ? Mono.fromRunnable(this::logKept) : keepElsewhere(broker, message, reason)));
+    }
+
+    static boolean isInMemory(ComponentHandle<MessageBroker> broker) {
+        return broker.context().type().equals("pubsub.in-memory");
     }
 
     private void logKept() {
@@ -152,19 +138,30 @@ final class DeadLetters {
         }
     }
 
-    private Mono<Void> notKept(MessageBroker broker, String reason, boolean waits) {
-        // A ciphertext is larger, so it can exceed the limit of a broker that has accepted the plain event.
-        boolean isEncrypted = context.keys().ifKnown() instanceof Keyring keys && keys.encrypts();
-        if ((waits || isEncrypted) && broker.redelivers()) {
-            return Mono.error(new HandBackException(reason));
-        } else if (OwnDeadLetters.placeOf(broker) == Place.SERVER) {
-            return Mono.error(new UndeliverableException());
-        }
-        LOG.warn(
-                "An event of topic {} in {} is dropped, because the broker does not keep it (cure: a deadLetterTopic that has a subscriber)",
+    private Mono<Void> keepElsewhere(MessageBroker broker, BrokerMessage message, String reason) {
+        KeptEvents.Event event = new KeptEvents.Event(
+                subscription.pubsub(),
                 subscription.topic(),
-                subscription.pubsub());
-        return Mono.empty();
+                message.topic(),
+                reason,
+                message.metadata(),
+                message.data());
+        return event.keepIn(context.scheduler())
+                .timeout(LIMIT, context.time().scheduler())
+                .doOnSuccess(_ -> count())
+                .onErrorMap(error -> {
+                    if (keptLog.tryAcquire()) {
+                        LOG.error(
+                                "An event of topic {} in {} is not acknowledged, because neither the broker nor the scheduler keeps it: {}"
+                                        + " (cure: a deadLetterTopic that has a subscriber)",
+                                subscription.topic(),
+                                subscription.pubsub(),
+                                ErrorMessages.of(error));
+                    }
+                    return OwnDeadLetters.placeOf(broker) == Place.SERVER && !broker.redelivers()
+                            ? new UndeliverableException()
+                            : new HandBackException(reason);
+                });
     }
 
     /** Lets the broker keep the dead letters. Never fails, because the subscription works without. */

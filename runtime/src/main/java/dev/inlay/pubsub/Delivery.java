@@ -9,6 +9,8 @@ import dev.inlay.internal.delivery.HandBackException;
 import dev.inlay.internal.delivery.MessagePosition;
 import dev.inlay.message.MessageHeaders;
 import java.time.Duration;
+import java.util.HashMap;
+import java.util.Map;
 import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -79,6 +81,8 @@ final class Delivery implements MessageBroker.MessageHandler {
     public Mono<Void> handle(BrokerMessage message) {
         if (DeadLetterMetadata.isRequeued(message.metadata())) {
             return Mono.empty();
+        } else if (message.metadata().get(DeadLetterMetadata.REPLAY_FOR) instanceof String subscriber) {
+            return handleReplay(message, subscriber);
         }
         return Mono.defer(() -> deliver(message))
                 .onErrorResume(error -> {
@@ -99,14 +103,25 @@ final class Delivery implements MessageBroker.MessageHandler {
                 .flatMap(status -> settle(message, status));
     }
 
+    private Mono<Void> handleReplay(BrokerMessage message, String subscriber) {
+        // Applications with the same consumer group share each message, so either name is enough.
+        if (!DeadLetterMetadata.names(subscriber, context.app().appId(), peers.group(subscription))) {
+            return Mono.empty();
+        }
+        // The application may pass the metadata on to an event of its own, which is for all subscribers.
+        Map<String, String> metadata = new HashMap<>(message.metadata());
+        metadata.remove(DeadLetterMetadata.REPLAY_FOR);
+        return handle(new BrokerMessage(message.topic(), message.data(), metadata));
+    }
+
     private Mono<Void> settle(BrokerMessage message, DeliveryStatus status) {
         String reason = status.rejection();
         return switch (status.kind()) {
             case FINAL -> deadLetters.add(message, reason);
             case UNDELIVERABLE -> deadLetters.addUndeliverable(message, reason);
             case UNREAD ->
-                isForRuleOfPeer(message) ? handBack(message, HAS_ROUTE) : deadLetters.addUnread(message, reason, false);
-            case OF_OTHER_VERSION -> deadLetters.addUnread(message, reason, true);
+                isForRuleOfPeer(message) ? handBack(message, HAS_ROUTE) : deadLetters.addUnread(message, reason);
+            case OF_OTHER_VERSION -> deadLetters.addUnread(message, reason);
             case LEFT -> handBack(message, "which can read them");
         };
     }
@@ -170,7 +185,7 @@ final class Delivery implements MessageBroker.MessageHandler {
         try {
             return rules.path(event::toRoutedJson, isOfListeners);
         } catch (IllegalArgumentException failure) {
-            if (isOfListeners || deadLetters.keepsUndeliverable(message)) {
+            if (isOfListeners || deadLetters.hasPlaceFor(message)) {
                 throw failure;
             }
             String next = rules.path(event::toRoutedJson, true);
@@ -188,12 +203,11 @@ final class Delivery implements MessageBroker.MessageHandler {
     private Mono<DeliveryStatus> undeliverable(BrokerMessage message, String reason, String logged) {
         return Mono.deferContextual(view -> {
             LOG.warn(
-                    "A message of topic {} in {}{} is not delivered again: {}; {}",
+                    "A message of topic {} in {}{} is not delivered again: {}",
                     message.topic(),
                     subscription.pubsub(),
                     MessagePosition.forLog(view),
-                    logged,
-                    deadLetters.fateOfUndeliverable(message));
+                    logged);
             return notSent(message, MessageHeaders.empty(), Mono.just(DeliveryStatus.undeliverable(reason)));
         });
     }

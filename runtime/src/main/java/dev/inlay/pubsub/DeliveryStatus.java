@@ -19,10 +19,10 @@ record DeliveryStatus(List<String> metricLabels, String rejection, Kind kind) {
         /** The message could not be read or routed, so that the application has not seen it. */
         UNDELIVERABLE,
 
-        /** A listener cannot read it, or finds it invalid. It is kept if that is possible. */
+        /** The application cannot read it, finds it invalid or lacks its route. It is kept. */
         UNREAD,
 
-        /** It is known to be for another version of the application. It is kept, or waits in the broker. */
+        /** It is known to be for another version of the application. It is kept. */
         OF_OTHER_VERSION,
 
         /** It goes back to the broker, for another instance, even if there is a dead letter topic. */
@@ -32,9 +32,10 @@ record DeliveryStatus(List<String> metricLabels, String rejection, Kind kind) {
     static final DeliveryStatus SUCCESS = new DeliveryStatus(List.of("success", "success"), "", Kind.FINAL);
 
     /** The application does not have the method of gRPC for events. */
-    static final DeliveryStatus UNIMPLEMENTED = new DeliveryStatus(List.of("drop", "drop"), "", Kind.FINAL);
+    static final DeliveryStatus UNIMPLEMENTED =
+            unhandled(Kind.UNREAD, "the application does not implement the method for events");
 
-    static final DeliveryStatus NOT_FOUND = rejected("the application responded with status 404");
+    static final DeliveryStatus NOT_FOUND = unhandled(Kind.UNREAD, "the application responded with status 404");
 
     private static final DeliveryStatus DROP = dropped("the application responded with DROP");
 
@@ -55,7 +56,7 @@ record DeliveryStatus(List<String> metricLabels, String rejection, Kind kind) {
         return new DeliveryStatus(List.of("drop", "drop"), reason, Kind.UNDELIVERABLE);
     }
 
-    /** A listener in this process has not handled the event, but other code may. */
+    /** The application has not handled the event, but other code may. */
     static DeliveryStatus unhandled(Kind kind, String reason) {
         return new DeliveryStatus(kind == Kind.LEFT ? RETRY : List.of("drop", "drop"), reason, kind);
     }

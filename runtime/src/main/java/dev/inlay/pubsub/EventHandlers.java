@@ -58,6 +58,10 @@ final class EventHandlers {
         return subscriptions.contains(subscription);
     }
 
+    Set<Subscription> subscriptions() {
+        return Set.copyOf(subscriptions);
+    }
+
     boolean contains(String path) {
         return byPath.containsKey(path);
     }
@@ -98,7 +102,7 @@ final class EventHandlers {
                         id,
                         event,
                         new EventHandler.Received(
-                                event.event().toEvent(handler.dataType(), json), event.handlerHeaders(trace))));
+                                event.toEvent(handler.dataType(), json), event.handlerHeaders(trace))));
             } catch (CodecException e) {
                 logDropped(event, UnreadableData.describe(handler.dataType(), e));
                 statuses.put(id, DeliveryStatus.unhandled(Kind.UNREAD, ErrorMessages.of(e)));
@@ -156,7 +160,7 @@ final class EventHandlers {
         for (Decoded each : events) {
             if (each.received().event().data() == null && !statuses.containsKey(each.id())) {
                 logDropped(each.event(), reason);
-                statuses.put(each.id(), DeliveryStatus.rejected(reason));
+                statuses.put(each.id(), DeliveryStatus.unhandled(Kind.UNREAD, reason));
             }
         }
     }

@@ -17,27 +17,18 @@ final class OwnDeadLetterTopic {
 
     private static final Logger LOG = LoggerFactory.getLogger(DeadLetters.class);
 
-    /** Measuring reads the whole topic, so a flood of faulty messages must not measure it for each of them. */
-    private static final Duration FULL_FOR = Duration.ofSeconds(1);
-
     private static final Duration GROWTH_INTERVAL = Duration.ofMinutes(10);
 
-    /** The application may lack the rights for the topic, and its subscription must not be blocked for ever by that. */
-    private static final Duration PATIENCE = Duration.ofMinutes(1);
+    /** Beyond either of these, the log reports the growth of the topic. */
+    private static final Usage LARGE = new Usage(10_000, 256L << 20);
 
-    /** A failure that is older than this says nothing about the broker. Longer than the back-off of a redelivery. */
-    private static final Duration FAILURE_MEMORY = Duration.ofMinutes(15);
-
-    private record Full(Usage usage, long measuredNanos) {}
-
-    private record Failures(long firstNanos, long lastNanos) {}
+    /** A refusal can take the whole timeout, which each of many faulty messages must not wait for. */
+    private static final Duration REFUSAL_MEMORY = Duration.ofMinutes(1);
 
     private final Subscription subscription;
     private final TimeSource time;
-    private final UndeliverableQuota quota = new UndeliverableQuota();
     private final RateLimit growthChecks;
-    private volatile @Nullable Full full;
-    private volatile @Nullable Failures failures;
+    private volatile @Nullable Long refusedAt;
 
     OwnDeadLetterTopic(Subscription subscription, TimeSource time) {
         this.growthChecks = new RateLimit(GROWTH_INTERVAL, time);
@@ -48,36 +39,34 @@ final class OwnDeadLetterTopic {
     /**
      * Not through the publisher, because the scopes of topics apply to what the application names.
      *
-     * @return whether the broker keeps the letter. Fails if a later attempt may succeed
+     * @return whether the broker keeps the letter. Fails if a later attempt will succeed
      */
     Mono<Boolean> add(MessageBroker broker, String topicPrefix, BrokerMessage letter) {
         BrokerMessage addressed =
                 new BrokerMessage(topicPrefix + OwnDeadLetters.TOPIC, letter.data(), letter.metadata());
+        Mono<Usage> usage = usage(broker, addressed);
+        Mono<Void> group = Mono.defer(() -> broker.createGroup(addressed.topic(), Subscription.DEAD_LETTER_GROUP));
+        Mono<Boolean> published = Mono.defer(() -> broker.publish(addressed))
+                .doOnSuccess(_ -> reportGrowth(addressed.topic(), usage))
+                .thenReturn(true);
         if (OwnDeadLetters.placeOf(broker) == Place.TOPIC) {
-            Mono<Usage> usage = measuredUsage(broker, addressed.topic()).defaultIfEmpty(new Usage(0, 0));
-            return addWithoutLimit(broker, addressed, usage);
-        }
-        Failures known = failures;
-        if (known != null && isRefusal(known) && isWithin(known.lastNanos(), PATIENCE)) {
+            return group.then(published).timeout(DeadLetters.LIMIT, time.scheduler());
+        } else if (refusedAt instanceof Long refusal && time.since(refusal).compareTo(REFUSAL_MEMORY) < 0) {
             return Mono.just(false);
         }
-        return add(broker, addressed, estimatedUsage(broker, addressed))
-                .doOnSuccess(kept -> failures = null)
-                .onErrorResume(this::failed);
-    }
-
-    private Mono<Boolean> addWithoutLimit(MessageBroker broker, BrokerMessage letter, Mono<Usage> usage) {
-        return Mono.defer(() -> broker.createGroup(letter.topic(), Subscription.DEAD_LETTER_GROUP))
-                .then(Mono.defer(() -> broker.publish(letter)))
+        // A broker that cannot measure the topic cannot replay it either.
+        return group.then(usage)
+                .flatMap(_ -> published)
+                .defaultIfEmpty(false)
                 .timeout(DeadLetters.LIMIT, time.scheduler())
-                .doOnSuccess(kept -> reportGrowth(letter.topic(), usage))
-                .thenReturn(true);
+                .doOnError(this::refused)
+                .onErrorReturn(false);
     }
 
     /** The delivery does not wait for it, because measuring a large topic takes long. */
     private void reportGrowth(String topic, Mono<Usage> usage) {
         if (growthChecks.tryAcquire()) {
-            usage.filter(UndeliverableQuota::isFull)
+            usage.filter(measured -> measured.messages() >= LARGE.messages() || measured.bytes() >= LARGE.bytes())
                     .subscribe(
                             measured -> LOG.warn(
                                     "The topic {} in {} keeps growing: it has {} dead letters and {} bytes, the latest from the topic {}"
@@ -91,70 +80,23 @@ final class OwnDeadLetterTopic {
         }
     }
 
-    /** @param usage empty if the broker cannot keep dead letters for a replay */
-    private Mono<Boolean> add(MessageBroker broker, BrokerMessage letter, Mono<Usage> usage) {
-        Full known = full;
-        Mono<Usage> current = known != null && isWithin(known.measuredNanos(), FULL_FOR)
-                ? Mono.just(known.usage())
-                : Mono.defer(() -> broker.createGroup(letter.topic(), Subscription.DEAD_LETTER_GROUP))
-                        .then(usage)
-                        .doOnNext(measured -> full =
-                                UndeliverableQuota.isFull(measured) ? new Full(measured, time.nanoTime()) : null);
-        return current.flatMap(measured -> {
-                    if (quota.hasRoom(measured)) {
-                        return broker.publish(letter)
-                                .doOnSuccess(kept -> quota.count(letter.data().length))
-                                .thenReturn(true);
-                    }
-                    LOG.error(
-                            "A message of topic {} in {} is not kept, because the topic {} is full: it has {} messages and {} bytes"
-                                    + " (cure: replay or discard them, or give the subscription a deadLetterTopic)",
-                            subscription.topic(),
-                            subscription.pubsub(),
-                            letter.topic(),
-                            measured.messages(),
-                            measured.bytes());
-                    return Mono.just(false);
-                })
-                .defaultIfEmpty(false)
-                .timeout(DeadLetters.LIMIT, time.scheduler());
+    /** For a broker that only counts, the messages in the topic are taken to be as large as the new one. */
+    private static Mono<Usage> usage(MessageBroker broker, BrokerMessage letter) {
+        return Mono.defer(() -> broker instanceof OwnDeadLetters own
+                        ? own.deadLetterUsage(letter.topic())
+                        : Mono.<Usage>empty())
+                .switchIfEmpty(Mono.defer(() -> broker.countWaiting(letter.topic(), Subscription.DEAD_LETTER_GROUP))
+                        .map(count -> new Usage(count, count * letter.data().length)));
     }
 
-    private static Mono<Usage> measuredUsage(MessageBroker broker, String topic) {
-        return Mono.defer(() -> broker instanceof OwnDeadLetters own ? own.deadLetterUsage(topic) : Mono.empty());
-    }
-
-    /** These brokers only count, so the messages in the topic are taken to be as large as the new one. */
-    private static Mono<Usage> estimatedUsage(MessageBroker broker, BrokerMessage letter) {
-        return Mono.defer(() -> broker.countWaiting(letter.topic(), Subscription.DEAD_LETTER_GROUP))
-                .map(count -> new Usage(count, count * letter.data().length))
-                .switchIfEmpty(measuredUsage(broker, letter.topic()));
-    }
-
-    private Mono<Boolean> failed(Throwable error) {
-        Failures before = failures;
-        long now = time.nanoTime();
-        Failures after = new Failures(
-                before != null && isWithin(before.lastNanos(), FAILURE_MEMORY) ? before.firstNanos() : now, now);
-        failures = after;
-        if (!isRefusal(after)) {
-            return Mono.error(error);
-        }
-        LOG.error(
-                "Messages of topic {} in {} are not kept, because the broker refuses the topic {}: {} (cure: let the application"
-                        + " create and use that topic, or give the subscription a deadLetterTopic)",
-                subscription.topic(),
+    private void refused(Throwable error) {
+        refusedAt = time.nanoTime();
+        LOG.warn(
+                "The broker {} refuses a dead letter of topic {} in the topic {}: {} (cure: let the application create and use that"
+                        + " topic, or give the subscription a deadLetterTopic)",
                 subscription.pubsub(),
+                subscription.topic(),
                 OwnDeadLetters.TOPIC,
                 ErrorMessages.of(error));
-        return Mono.just(false);
-    }
-
-    private static boolean isRefusal(Failures known) {
-        return known.lastNanos() - known.firstNanos() >= PATIENCE.toNanos();
-    }
-
-    private boolean isWithin(long startNanos, Duration duration) {
-        return time.since(startNanos).compareTo(duration) < 0;
     }
 }

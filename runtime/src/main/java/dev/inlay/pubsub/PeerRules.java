@@ -1,6 +1,7 @@
 package dev.inlay.pubsub;
 
 import dev.inlay.block.BlockContext;
+import dev.inlay.component.ComponentContext;
 import dev.inlay.component.ComponentHandle;
 import dev.inlay.component.ComponentMetadata;
 import dev.inlay.peer.internal.RuleDirectory;
@@ -49,10 +50,13 @@ final class PeerRules implements RuleDirectory.User {
 
     /** Names the consumer group, too: an instance in another group gets its own copy of each event. */
     private String key(Subscription subscription) {
+        return topicKey(subscription) + group(subscription);
+    }
+
+    /** The consumer group; empty if the broker is missing. */
+    String group(Subscription subscription) {
         ComponentHandle<MessageBroker> broker = broker(subscription);
-        String group =
-                broker == null ? "" : group(subscription, broker.context().metadata());
-        return topicKey(subscription) + group;
+        return broker == null ? "" : group(subscription, broker.context());
     }
 
     private static String topicKey(Subscription subscription) {
@@ -60,14 +64,15 @@ final class PeerRules implements RuleDirectory.User {
     }
 
     /** Kafka's and RabbitMQ's own settings override {@code consumerID}. */
-    private String group(Subscription subscription, ComponentMetadata component) {
+    static String group(Subscription subscription, ComponentContext broker) {
+        ComponentMetadata component = broker.metadata();
         return Stream.of(
                         subscription.metadata().get("queueName"),
                         component.find("consumerGroup"),
                         component.find("consumerID"))
                 .filter(Objects::nonNull)
                 .findFirst()
-                .orElse(context.app().appId());
+                .orElse(broker.app().appId());
     }
 
     private @Nullable ComponentHandle<MessageBroker> broker(Subscription subscription) {

@@ -117,7 +117,7 @@ public final class PubsubBlock implements BuildingBlock<List<Subscription>> {
         return new Instance(
                 subscriptions,
                 raw,
-                new DeadLetterTopics(context, publisher.cipher(), subscriptions::all, subscriptions::isOfListeners),
+                new DeadLetterTopics(context, publisher.cipher(), subscriptions::all),
                 raw.withPublisher(event -> TurnMessages.publish(event, raw, raw::publish)),
                 publisher);
     }

@@ -1,8 +1,11 @@
 package dev.inlay.pubsub;
 
 import dev.inlay.app.TopicEvent;
+import dev.inlay.codec.JsonCodec;
+import dev.inlay.internal.deadletter.DeadLetterMetadata;
 import dev.inlay.internal.event.EventHeaders;
 import dev.inlay.message.MessageHeaders;
+import java.lang.reflect.Type;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.function.Predicate;
@@ -66,5 +69,17 @@ record ReceivedEvent(String pubsub, BrokerMessage message, EventEnvelope event, 
                 pubsub,
                 path,
                 headers(trace));
+    }
+
+    /** A dead letter still names the topic of its publisher, so its own topic is one more attribute. */
+    CloudEvent<?> toEvent(Type dataType, JsonCodec json) {
+        CloudEvent<?> read = event.toEvent(dataType, json);
+        if (!DeadLetterMetadata.isDeadLetter(message.metadata())) {
+            return read;
+        }
+        Map<String, Object> extensions = new LinkedHashMap<>(read.extensions());
+        extensions.put(DeadLetterMetadata.TOPIC_ATTRIBUTE, message.topic());
+        return new CloudEvent<>(
+                read.id(), read.source(), read.type(), read.time(), read.subject(), read.data(), extensions);
     }
 }

@@ -8,6 +8,8 @@ import dev.inlay.codec.TypeRef;
 import dev.inlay.component.Fault;
 import dev.inlay.error.ErrorMessages;
 import dev.inlay.internal.contract.Contracts;
+import dev.inlay.internal.deadletter.KeptEvents;
+import dev.inlay.internal.deadletter.OwnDeadLetters;
 import dev.inlay.internal.json.AppJson;
 import dev.inlay.message.InvokeRequest;
 import dev.inlay.message.InvokeResponse;
@@ -20,9 +22,11 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -37,7 +41,7 @@ import reactor.util.retry.Retry;
  *
  * <p>Invariant: {@link #active} is empty unless the runtime may call the application. Thread-safe.
  */
-final class Subscriptions implements TopicRegistry, ListenerRegistry {
+final class Subscriptions implements TopicRegistry, ListenerRegistry, KeptEvents.Receiver {
 
     private static final Logger LOG = LoggerFactory.getLogger(Subscriptions.class);
 
@@ -116,9 +120,26 @@ final class Subscriptions implements TopicRegistry, ListenerRegistry {
                 .handle(publisher.message(request, MessageHeaders.empty(), false));
     }
 
-    /** Whether the events of a subscription are handled in this process. */
-    boolean isOfListeners(Subscription subscription) {
-        return handlers.isRegistered(subscription);
+    /** A database keeps its dead letters itself. */
+    @Override
+    public boolean mayKeepEvents() {
+        return handlers.subscriptions().stream()
+                .map(each -> context.components().find(MessageBroker.class, each.pubsub()))
+                .anyMatch(broker -> broker != null
+                        && !DeadLetters.isInMemory(broker)
+                        && OwnDeadLetters.placeOf(broker.ifReady()) != OwnDeadLetters.Place.TOPIC);
+    }
+
+    @Override
+    public synchronized Mono<Void> deliverAgain(KeptEvents.Event event) {
+        String topic = Objects.requireNonNull(event.topic());
+        return Stream.concat(active.stream(), streams.stream())
+                .filter(each -> each.subscription().pubsub().equals(event.component()))
+                .filter(each -> each.subscription().topic().equals(event.subscription()))
+                .findFirst()
+                .map(each -> each.deliver(new BrokerMessage(topic, event.data(), event.metadata())))
+                .orElseGet(() -> Mono.error(new IllegalStateException(
+                        "this instance has no subscription to topic " + topic + " in " + event.component())));
     }
 
     /** Why subscriptions that the application lists are not in effect. */

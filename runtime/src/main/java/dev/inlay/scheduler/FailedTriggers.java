@@ -7,7 +7,7 @@ import reactor.core.publisher.Mono;
 
 /**
  * The triggers of an application's jobs and reminders whose attempts are used up. They are kept apart from their jobs, which can be
- * replaced or deleted meanwhile. Of a repeating job, only the latest is kept. Calls fail with {@link JobSchedulerException}. Thread-safe.
+ * replaced or deleted meanwhile. Of a repeating job, the latest of each hour is kept. Calls fail with {@link JobSchedulerException}. Thread-safe.
  */
 @InternalApi
 public interface FailedTriggers {

@@ -14,8 +14,8 @@ import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A cron expression with the syntax and the meaning that it has in Spring. It is due whenever the clock of its zone shows a time that
- * matches all six fields: twice for a local time that occurs twice, and not for one that is left out.
+ * A cron expression with the syntax and the meaning that it has in Spring, except when the clocks change. Unless it is due in every hour,
+ * it is due once for a local time that occurs twice, and at the change for one that is left out.
  */
 record SpringCron(BitSet seconds, BitSet minutes, BitSet hours, Predicate<LocalDate> days, ZoneId zone)
         implements Rhythm {
@@ -63,17 +63,32 @@ record SpringCron(BitSet seconds, BitSet minutes, BitSet hours, Predicate<LocalD
                 .plusSeconds(1);
         Instant horizon = from.plus(HORIZON);
         while (from.isBefore(horizon)) {
+            ZoneOffsetTransition latest = zone.getRules().previousTransition(from.plusSeconds(1));
+            if (latest != null && latest.getInstant().equals(from) && leavesOutDueTime(latest)) {
+                return from;
+            }
             ZoneOffset offset = zone.getRules().getOffset(from);
             ZoneOffsetTransition change = zone.getRules().nextTransition(from);
             Instant until = change == null ? horizon : change.getInstant();
             LocalDateTime found =
                     firstBetween(LocalDateTime.ofInstant(from, offset), LocalDateTime.ofInstant(until, offset));
-            if (found != null) {
+            if (found != null && namesHours() && !found.atZone(zone).getOffset().equals(offset)) {
+                // The time has occurred before, with the earlier offset.
+                until = found.toInstant(offset).plusSeconds(1);
+            } else if (found != null) {
                 return found.toInstant(offset);
             }
             from = until;
         }
         return null;
+    }
+
+    private boolean leavesOutDueTime(ZoneOffsetTransition change) {
+        return namesHours() && firstBetween(change.getDateTimeBefore(), change.getDateTimeAfter()) != null;
+    }
+
+    private boolean namesHours() {
+        return hours.cardinality() < 24;
     }
 
     private @Nullable LocalDateTime firstBetween(LocalDateTime from, LocalDateTime until) {

@@ -15,6 +15,8 @@ import dev.inlay.app.AppOptions;
 import dev.inlay.binding.internal.BindingRegistry;
 import dev.inlay.codec.JsonCodec;
 import dev.inlay.internal.deadletter.UndeliverableException;
+import dev.inlay.job.local.JobStores;
+import dev.inlay.scheduler.FailedTriggers;
 import dev.inlay.time.TimeSource;
 import io.dapr.v1.AppCallbackGrpc;
 import io.dapr.v1.DaprAppCallbackProtos.BindingEventRequest;
@@ -123,8 +125,9 @@ class InputBindingTests extends BindingFixture {
 
         assertThat(reading.name()).isEqualTo("queue");
         assertThat(reading.deliver("a", Map.of())).isEqualTo("done");
-        await().atMost(LIMIT).untilAsserted(() -> assertThat(calls)
-                .containsExactlyInAnyOrder("OPTIONS /unwanted", "OPTIONS /in/orders", "POST /in/orders a"));
+        await().atMost(LIMIT)
+                .untilAsserted(() -> assertThat(calls)
+                        .containsExactlyInAnyOrder("OPTIONS /unwanted", "OPTIONS /in/orders", "POST /in/orders a"));
         assertThat(readings).isEmpty();
     }
 
@@ -216,10 +219,12 @@ class InputBindingTests extends BindingFixture {
 
     @Test
     void anEventThatAMethodCannotReadGoesToTheDeadLetterBindingWithoutRetriesAndHoldsUpNoOthers() throws Exception {
-        InlayRuntime runtime = start(binding("queue", INPUT + ", {name: deadLetterBinding, value: out}")
-                + binding("sequential", INPUT)
-                + binding("out", "{name: direction, value: output}")
-                + retries("inbound"));
+        InlayRuntime runtime = start(
+                binding("queue", INPUT + ", {name: deadLetterBinding, value: out}")
+                        + binding("sequential", INPUT)
+                        + binding("out", "{name: direction, value: output}")
+                        + retries("inbound"),
+                builder -> JobStores.withStore(builder, this));
         AtomicInteger attempts = new AtomicInteger();
         for (String name : List.of("queue", "sequential")) {
             runtime.client(BindingRegistry.class).register(name, (data, metadata) -> {
@@ -233,14 +238,28 @@ class InputBindingTests extends BindingFixture {
         assertThat(nextReading().deliver("{}", Map.of())).isEmpty();
 
         assertThat(attempts).hasValue(2);
-        assertThat(requests).singleElement().satisfies(request -> assertThat(request.metadata())
-                .containsEntry("deadLetterReason", "its data cannot be read"));
+        assertThat(requests)
+                .singleElement()
+                .satisfies(request ->
+                        assertThat(request.metadata()).containsEntry("deadLetterReason", "its data cannot be read"));
+        awaitKept(runtime, 1);
+    }
+
+    private static void awaitKept(InlayRuntime runtime, int events) {
+        await().atMost(LIMIT)
+                .until(() -> runtime.client(FailedTriggers.class)
+                                .list(1)
+                                .block(LIMIT)
+                                .total()
+                        == events);
     }
 
     @Test
     void anEventThatTheApplicationCannotReadIsGivenUpOnlyIfItWouldHoldUpTheOthers() throws Exception {
         statuses = call -> Mono.just(call.endsWith("ON") ? 500 : 400);
-        serveHttp(start(binding("queue", INPUT) + binding("sequential", INPUT)));
+        InlayRuntime runtime = start(
+                binding("queue", INPUT) + binding("sequential", INPUT), builder -> JobStores.withStore(builder, this));
+        serveHttp(runtime);
         Reading first = nextReading();
         Reading second = nextReading();
         Reading queue = first.name().equals("queue") ? first : second;
@@ -252,6 +271,7 @@ class InputBindingTests extends BindingFixture {
         assertThatThrownBy(() -> sequential.deliver("{}", Map.of())).hasMessageContaining("status 400");
         assertThatThrownBy(() -> sequential.deliver("ON", Map.of())).hasMessageContaining("status 500");
         assertThatThrownBy(() -> queue.deliver("21.5", Map.of())).hasMessageContaining("status 400");
+        awaitKept(runtime, 2);
     }
 
     @Test

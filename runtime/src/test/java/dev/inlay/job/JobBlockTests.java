@@ -56,6 +56,17 @@ class JobBlockTests implements AppChannel {
     private boolean reportsRoutes;
     private MessageHeaders responseHeaders = MessageHeaders.empty();
 
+    @Test
+    void a_daily_job_keeps_the_failure_of_each_day() {
+        status = 404;
+        startApplication();
+        jobs.schedule("report", JobOptions.every(Duration.ofDays(1))).block();
+
+        advance(Duration.ofHours(73));
+
+        assertThat(runtime.client(FailedTriggers.class).list(1).block()).returns(3, FailedTriggers.Page::total);
+    }
+
     private InlayRuntime runtime(ServiceAddresses scheduler) {
         return JobStores.withStore(
                         InlayRuntimes.builder(RuntimeOptions.of("orders").withHostAddress("127.0.0.1")))
@@ -120,7 +131,7 @@ class JobBlockTests implements AppChannel {
 
     @ParameterizedTest
     @ValueSource(booleans = {true, false})
-    void status404EndsATriggerUnlessItsRouteIsKnownToBeMissing(boolean isFromRoute) {
+    void status_404_makes_a_failed_trigger_without_a_retry(boolean isFromRoute) {
         reportsRoutes = isFromRoute;
         responseHeaders = isFromRoute ? MessageHeaders.of(RouteHeader.NAME, RouteHeader.VALUE) : MessageHeaders.empty();
         status = 404;
@@ -131,7 +142,7 @@ class JobBlockTests implements AppChannel {
 
         assertThat(requests).hasSize(1);
         assertThat(jobs.blocking().get("gone")).isNull();
-        assertThat(runtime.client(FailedTriggers.class).list(1).block()).returns(0, FailedTriggers.Page::total);
+        assertThat(runtime.client(FailedTriggers.class).list(1).block()).returns(1, FailedTriggers.Page::total);
     }
 
     @Test

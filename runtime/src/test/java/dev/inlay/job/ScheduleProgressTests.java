@@ -4,6 +4,7 @@ import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.inlay.component.AppIdentity;
+import dev.inlay.internal.deadletter.KeptEvents;
 import dev.inlay.internal.schedule.Outcome;
 import dev.inlay.internal.schedule.UndeliveredException;
 import dev.inlay.job.internal.DeclaredJobs;
@@ -478,7 +479,7 @@ class ScheduleProgressTests {
     void anInstanceWithoutTheMethodDeclinesWithoutAskingTheApplicationAndThenWatchesTheDeclaration() {
         Instance web = startWeb();
         start("bill", AT_ONE).stop();
-        JobDelivery delivery = new JobDelivery(null, new JobRegistry(scheduler, time), web.jobs);
+        JobDelivery delivery = new JobDelivery(null, new JobRegistry(scheduler, time), web.jobs, new KeptEvents());
 
         Outcome outcome = delivery.trigger(new DueJob(key("bill"), JobData.NONE, false))
                 .thenReturn(Outcome.SUCCEEDED)

@@ -7,6 +7,7 @@ import dev.inlay.block.BlockContext;
 import dev.inlay.block.TestBlocks;
 import dev.inlay.component.AppIdentity;
 import dev.inlay.error.InlayException;
+import dev.inlay.internal.deadletter.DeadLetterMetadata;
 import dev.inlay.pubsub.RawTopicClient.Progress;
 import dev.inlay.pubsub.internal.EventCipher;
 import dev.inlay.time.TimeSource;
@@ -41,8 +42,8 @@ class DeadLetterTopicsTests implements BrokerUnderTest {
     private final BlockContext context =
             TestBlocks.context(APP, this, null, TimeSource.of(VirtualTimeScheduler.create()));
 
-    private final RawTopicClient client = new DeadLetterTopics(
-            context, new EventCipher(context.keys(), context.time()), () -> subscriptions, any -> false);
+    private final RawTopicClient client =
+            new DeadLetterTopics(context, new EventCipher(context.keys(), context.time()), () -> subscriptions);
 
     private static Subscription subscription(String topic, String deadLetterTopic, Map<String, String> metadata) {
         return new Subscription("pubsub", topic, List.of(), deadLetterTopic, metadata, Subscription.Type.DECLARATIVE);
@@ -89,7 +90,12 @@ class DeadLetterTopicsTests implements BrokerUnderTest {
                 .extracting(BrokerMessage::data)
                 .isEqualTo(before.stream().map(BrokerMessage::data).toList());
         assertThat(published)
-                .allSatisfy(message -> assertThat(message.metadata()).isEqualTo(Map.of("partitionKey", "7")));
+                .allSatisfy(message -> assertThat(message.metadata())
+                        .isEqualTo(Map.of(
+                                "partitionKey",
+                                "7",
+                                DeadLetterMetadata.REPLAY_FOR,
+                                DeadLetterMetadata.subscriber(APP.appId(), APP.appId()))));
     }
 
     @Test

@@ -13,6 +13,7 @@ import dev.inlay.component.MetadataField;
 import dev.inlay.component.reload.ReloadListener;
 import dev.inlay.component.reload.ResourceChange;
 import dev.inlay.internal.encryption.Keyring;
+import dev.inlay.job.local.JobStores;
 import dev.inlay.message.InvokeRequest;
 import dev.inlay.message.InvokeResponse;
 import dev.inlay.message.MessageBody;
@@ -73,6 +74,10 @@ abstract class PubsubFixture implements ComponentFactory, AppChannel {
     volatile boolean redelivers = true;
     volatile String full = "";
     Keyring keys = Keyring.NONE;
+
+    /** For jobs. */
+    boolean hasStore;
+
     volatile int status = 200;
     Telemetry telemetry = Telemetry.none();
 
@@ -103,10 +108,10 @@ abstract class PubsubFixture implements ComponentFactory, AppChannel {
     }
 
     final void start() {
-        InlayRuntime started = InlayRuntimes.builder(
-                        RuntimeOptions.of("app").withHostAddress("127.0.0.1").withResourcesPaths(List.of(folder)))
+        InlayRuntimes.Builder builder = InlayRuntimes.builder(
+                RuntimeOptions.of("app").withHostAddress("127.0.0.1").withResourcesPaths(List.of(folder)));
+        InlayRuntime started = (hasStore ? JobStores.withStore(builder, this) : builder.factories(List.of(this)))
                 .encryption(keys, false)
-                .factories(List.of(this))
                 .telemetry(telemetry)
                 .hotReload(new NoReloadListener(), Duration.ofMillis(100))
                 .build();

@@ -56,6 +56,7 @@ class RoutingTests extends PubsubFixture {
 
     @Test
     void an_event_that_no_route_takes_after_a_rule_has_failed_is_not_delivered_again() throws IOException {
+        hasStore = true;
         responses.put("dapr/subscribe", """
                 [{"pubsubname":"pubsub","topic":"orders","routes":{"rules":[{"match":"event.data.rush","path":"/rush"}]}}]
                 """);

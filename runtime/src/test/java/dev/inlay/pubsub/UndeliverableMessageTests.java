@@ -22,8 +22,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CopyOnWriteArrayList;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
 import reactor.core.publisher.Mono;
 import reactor.test.scheduler.VirtualTimeScheduler;
 
@@ -83,30 +81,6 @@ class UndeliverableMessageTests extends PubsubFixture {
                 new Subscription("pubsub", source, List.of(), "", Map.of(), Subscription.Type.PROGRAMMATIC), time);
     }
 
-    @ParameterizedTest
-    @CsvSource({"10000, 16777216", "1, 268435456"})
-    void the_own_topic_outside_of_a_database_has_a_limit_of_messages_and_of_bytes(long messages, long bytes) {
-        place = OwnDeadLetters.Place.NONE;
-        VirtualTimeScheduler clock = VirtualTimeScheduler.create();
-        OwnDeadLetterTopic topic = topicOf("orders", TimeSource.of(clock));
-        MessageBroker broker = new KeepingBroker();
-        try (LogLines log = new LogLines(DeadLetters.class)) {
-            usage = new Usage(9_999, (256 << 20) - 1);
-            assertThat(adding(topic, broker, 16 << 20).block(LIMIT)).isTrue();
-            assertThat(adding(topic, broker, 1).block(LIMIT)).isTrue();
-            usage = new Usage(messages, bytes);
-            assertThat(adding(topic, broker, 1).repeat(1).collectList().block(LIMIT))
-                    .containsExactly(false, false);
-
-            assertThat(topics()).containsExactly(OwnDeadLetters.TOPIC, OwnDeadLetters.TOPIC);
-            assertThat(log.at(Level.ERROR)).hasSize(2).allMatch(line -> line.contains("inlay-undeliverable is full"));
-
-            usage = new Usage(0, 0);
-            clock.advanceTimeBy(Duration.ofSeconds(1));
-            assertThat(adding(topic, broker, 1).block(LIMIT)).isTrue();
-        }
-    }
-
     @Test
     void a_database_keeps_and_counts_the_messages_of_any_subscription_beyond_that_limit() throws IOException {
         MeterRegistry meters = new SimpleMeterRegistry();
@@ -119,19 +93,6 @@ class UndeliverableMessageTests extends PubsubFixture {
 
         assertThat(topics()).containsExactly(OwnDeadLetters.TOPIC, OwnDeadLetters.TOPIC);
         assertThat(meters.get("inlay.pubsub.dead.letters").counter().count()).isEqualTo(2);
-    }
-
-    @Test
-    void the_flood_of_one_subscription_costs_another_one_no_message() {
-        place = OwnDeadLetters.Place.NONE;
-        MessageBroker broker = new KeepingBroker();
-        Mono<Boolean> mail = adding(topicOf("mails", TimeSource.system()), broker, 1)
-                .doOnNext(isKept -> usage = new Usage(published.size(), published.size()));
-
-        assertThat(mail.repeat(10_002).filter(isKept -> isKept).count().block(LIMIT))
-                .isEqualTo(10_000);
-        assertThat(adding(topicOf("payouts", TimeSource.system()), broker, 1).block(LIMIT))
-                .isTrue();
     }
 
     @Test

@@ -171,13 +171,6 @@ class UnreadEventTests extends PubsubFixture implements RuleDirectory {
         others = Map.of();
     }
 
-    private void useUpTheReserveInAFullTopic() {
-        keptBefore = 10_000;
-        Flux.range(0, 1_000).concatMap(any -> delivery(WALLET)).blockLast(LIMIT);
-        assertThat(published).hasSize(1_000);
-        published.clear();
-    }
-
     private void assertIsLeft(String data) {
         assertThatThrownBy(() -> delivery(data).block(LIMIT)).isInstanceOf(HandBackException.class);
     }
@@ -216,8 +209,8 @@ class UnreadEventTests extends PubsubFixture implements RuleDirectory {
         start("", "");
         String large = "{\"order\":3,\"method\":\"" + "W".repeat(MAX_MESSAGE * 9 / 10) + "\"}";
 
-        assertThatThrownBy(() -> delivery(large).block(LIMIT)).hasMessageContaining("not authorized");
         delivery(WALLET).block(LIMIT);
+        assertIsLeft(large);
 
         assertThat(published)
                 .singleElement()
@@ -293,29 +286,25 @@ class UnreadEventTests extends PubsubFixture implements RuleDirectory {
     }
 
     @Test
-    void aFullTopicDoesNotBlockTheSubscription() throws IOException {
+    void the_topic_has_no_limit() throws IOException {
         start("", "");
-        useUpTheReserveInAFullTopic();
+        keptBefore = 1_000_000;
 
-        delivery(WALLET).block(LIMIT);
+        Flux.range(0, 1_001).concatMap(_ -> delivery(WALLET)).blockLast(LIMIT);
 
-        assertThat(published).isEmpty();
+        assertThat(published).hasSize(1_001);
     }
 
     @Test
-    void aBrokerThatRefusesTheTopicBlocksTheSubscriptionOnlyForAMinute() {
+    void a_broker_that_has_refused_the_topic_is_asked_again_after_a_minute() {
         VirtualTimeScheduler clock = VirtualTimeScheduler.create();
         OwnDeadLetterTopic topic = new OwnDeadLetterTopic(subscription(), TimeSource.of(clock));
         Mono<Boolean> adding = Mono.defer(() -> topic.add(broker, "", message(WALLET)));
         full = OwnDeadLetters.TOPIC;
-
-        for (int i = 0; i < 2; i++) {
-            assertThatThrownBy(() -> adding.block(LIMIT)).hasMessage("not authorized");
-            clock.advanceTimeBy(Duration.ofSeconds(30));
-        }
         assertThat(adding.block(LIMIT)).isFalse();
 
         full = "";
+        assertThat(adding.block(LIMIT)).isFalse();
         clock.advanceTimeBy(Duration.ofMinutes(1));
         assertThat(adding.block(LIMIT)).isTrue();
     }
@@ -377,13 +366,13 @@ class UnreadEventTests extends PubsubFixture implements RuleDirectory {
     }
 
     @Test
-    void anEventOfAnotherVersionThatCannotBeKeptWaits() throws IOException {
+    void an_event_that_cannot_be_kept_waits() throws IOException {
         start("", "");
-        useUpTheReserveInAFullTopic();
+        full = OwnDeadLetters.TOPIC;
         stop(deploy(ENTRY, WithConstant.class));
 
         assertIsLeft(WALLET);
-        delivery("{\"method\":\"CASH\"}").block(LIMIT);
+        assertIsLeft("{\"method\":\"CASH\"}");
     }
 
     @Test

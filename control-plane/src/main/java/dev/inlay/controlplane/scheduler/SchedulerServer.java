@@ -11,7 +11,6 @@ import dev.inlay.controlplane.scheduler.store.JdbcJobStore;
 import dev.inlay.error.AddressUnavailableException;
 import dev.inlay.identity.IdentityTls;
 import dev.inlay.identity.PeerMatchers;
-import dev.inlay.internal.schedule.Retention;
 import dev.inlay.internal.sql.ExpiryCleanup;
 import dev.inlay.job.internal.delivery.TriggerLoop;
 import dev.inlay.job.internal.replica.DatabaseClock;
@@ -51,9 +50,6 @@ final class SchedulerServer implements SmartLifecycle {
     private static final Duration STOP_TIMEOUT = Duration.ofSeconds(2);
     private static final Duration METRICS_INTERVAL = Duration.ofSeconds(1);
     private static final Duration TRIM_INTERVAL = Duration.ofMinutes(1);
-
-    /** Of all applications together, in a file: a quarter of the chart's volume. */
-    private static final Retention ALL_FAILED = new Retention(100_000, 256 << 20);
 
     /** Dapr's keep-alive, by which a sidecar that has disappeared is detected. */
     private static final long KEEP_ALIVE_SECONDS = 3;
@@ -171,10 +167,6 @@ final class SchedulerServer implements SmartLifecycle {
                 TRIM_INTERVAL,
                 Mono.defer(() -> store.failedTriggers()
                         .trim(JobKeys.FAILED, clock.time().now())
-                        .then(
-                                store.isShared()
-                                        ? Mono.empty()
-                                        : store.failedTriggers().limitAll(ALL_FAILED))
                         .then(store.documents().expire(clock.time().now()))),
                 time);
     }

@@ -43,7 +43,7 @@ final class BindingEndpoints implements HttpBlock {
                         body,
                         CommonError.MALFORMED_REQUEST,
                         json -> read(json, body, call.request().headers())))
-                .flatMap(request -> DataOrigin.TEXT.mark(
+                .flatMap(request -> DataOrigin.HTTP.mark(
                         backend.client(RawBindingClient.class).invoke(call.parameter("name"), request)))
                 .map(response -> withMetadata(Responses.json(200, response.data()), response.metadata()))
                 .defaultIfEmpty(Responses.NO_CONTENT)

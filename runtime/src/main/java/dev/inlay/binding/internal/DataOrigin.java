@@ -5,13 +5,16 @@ import org.jspecify.annotations.Nullable;
 import reactor.core.publisher.Mono;
 
 /**
- * What the caller of a binding has passed. Callers of Dapr's API write bytes as base64 or as a JSON string, so bindings that store
- * content have to guess. A bean that passes bytes or an object leaves less to guess.
+ * What the caller of a binding has passed. Callers of Dapr's API write bytes as base64 or as a JSON string, whereas a bean
+ * passes them as they are.
  */
 public enum DataOrigin {
 
-    /** Text from a bean, also a value whose JSON is a string, or anything from the HTTP API. */
+    /** Text from a bean, also a value whose JSON is a string. */
     TEXT,
+
+    /** Anything from the HTTP API. */
+    HTTP,
 
     /** A call without a mark, such as one of the gRPC API: text, or bytes that the caller has encoded. */
     UNKNOWN,
@@ -35,12 +38,17 @@ public enum DataOrigin {
 
     /** Whether quotes around the data are those of a JSON string, and not content. */
     public boolean mayBeQuoted() {
-        return this == TEXT || this == UNKNOWN;
+        return this == TEXT || isOfApi();
+    }
+
+    /** Whether the caller may expect what Dapr does. */
+    public boolean isOfApi() {
+        return this == HTTP || this == UNKNOWN;
     }
 
     /** Whether the data are known to be text in UTF-8, so that a binding may write them in another charset. */
     public boolean isUtf8() {
-        return this == TEXT || this == JSON;
+        return this == TEXT || this == HTTP || this == JSON;
     }
 
     /** Marks the call of a binding. */

@@ -146,7 +146,8 @@ public final class AdmittedCall {
         }
     }
 
-    synchronized void setPaused(boolean pauses) {
+    /** Stops or starts the clock of {@link #nanoTime}. */
+    public synchronized void setPaused(boolean pauses) {
         long now = admission.time().nanoTime();
         pausedNanos += isPaused ? now - pausedAt : 0;
         pausedAt = now;

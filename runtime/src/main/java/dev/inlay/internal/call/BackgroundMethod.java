@@ -58,12 +58,15 @@ public final class BackgroundMethod {
 
     /** See {@link MethodInvoker#currentCapacity}. */
     public int currentCapacity() {
-        return Math.min(capacity(), methodCalls.currentLimit());
+        return Math.min(Math.min(capacity(), methodCalls.currentLimit()), admission.roomWhileStalled(methodCalls));
     }
 
     /** See {@link MethodInvoker#onCapacityChange}. */
     public void onCapacityChange(Runnable listener) {
         methodCalls.onLimitChange = listener;
+        if (methodCalls.limits.workers() instanceof WorkerLimit workers) {
+            workers.onStallChange = listener;
+        }
     }
 
     public String name() {

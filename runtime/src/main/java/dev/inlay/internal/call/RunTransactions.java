@@ -130,6 +130,11 @@ public final class RunTransactions {
         return name.endsWith("." + run.name()) || name.endsWith("$" + run.name()) || name.equals(run.name());
     }
 
+    /** Whether no transaction is open. */
+    public boolean isEmpty() {
+        return open.isEmpty();
+    }
+
     /** Null if it has not begun in this run. */
     public @Nullable Open find(Object transaction) {
         return open.get(transaction);

@@ -174,7 +174,7 @@ public final class SupervisedRun {
                 stop = order;
                 if (thread != null) {
                     order.locateIn(thread);
-                    thread.interrupt();
+                    interrupt(thread, order);
                 }
             }
             if (state == State.ON_THREAD || state == State.IN_STAGE) {
@@ -190,6 +190,23 @@ public final class SupervisedRun {
         }
         next.run();
         return true;
+    }
+
+    /** An interrupt closes the socket that a virtual thread waits for. Its statement would go on, and could not be cancelled any more. */
+    private void interrupt(Thread ofMethod, RunStop order) {
+        RunTransactions open = transactions;
+        if (!ofMethod.isVirtual() || open == null || open.isEmpty()) {
+            ofMethod.interrupt();
+            return;
+        }
+        Thread.startVirtualThread(() -> {
+            open.cancelStatements(order);
+            synchronized (this) {
+                if (thread != null) {
+                    thread.interrupt();
+                }
+            }
+        });
     }
 
     void callerLeft() {

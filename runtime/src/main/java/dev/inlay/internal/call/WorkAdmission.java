@@ -71,6 +71,12 @@ public final class WorkAdmission {
         return time;
     }
 
+    /** How many calls of a method can run here while long calls have all workers. */
+    synchronized int roomWhileStalled(MethodCalls methodCalls) {
+        WorkerLimit workers = methodCalls.limits.workers();
+        return workers != null && workers.isStalled ? methodCalls.running : Integer.MAX_VALUE;
+    }
+
     /** Takes a place unless the call has one, and the connection. Null if it need not wait for them. */
     synchronized @Nullable Mono<Void> request(AdmittedCall call, @Nullable ConnectionShare connections) {
         MethodCalls methodCalls = call.methodCalls;
@@ -114,6 +120,9 @@ public final class WorkAdmission {
         MethodCalls methodCalls = call.methodCalls;
         call.weight = methodCalls.connectionsPerCall;
         count(call, 1);
+        if (methodCalls.limits.workers() instanceof WorkerLimit workers) {
+            workers.taken(this);
+        }
         if (pools != null) {
             pools.started(methodCalls);
         }
@@ -152,6 +161,9 @@ public final class WorkAdmission {
             }
             call.connection = null;
             call.transaction = null;
+            if (hasEnded && call.hasPlace && call.methodCalls.limits.workers() instanceof WorkerLimit workers) {
+                workers.freed(time);
+            }
             call.hasPlace &= !hasEnded;
             count(call, 1);
             granted = grant();

@@ -24,8 +24,14 @@ public final class DeadLetterMetadata {
     /** Marks a copy that only keeps a dead letter in its topic. The value identifies the replay or discard that made it. */
     public static final String REQUEUED = "deadLetterRequeued";
 
+    /** Marks a replayed event, which only this {@link #subscriber} handles. */
+    public static final String REPLAY_FOR = "deadLetterReplayFor";
+
     /** All of them. */
-    public static final List<String> NAMES = List.of(REASON, APP_ID, SOURCE_TOPIC, REQUEUED);
+    public static final List<String> NAMES = List.of(REASON, APP_ID, SOURCE_TOPIC, REQUEUED, REPLAY_FOR);
+
+    /** The attribute of the {@code CloudEvent} that a listener of a dead letter topic gets. */
+    public static final String TOPIC_ATTRIBUTE = "deadlettertopic";
 
     private static final int MAX_REASON = 300;
     private static final Pattern ESCAPE = Pattern.compile("\\\\u([0-9a-f]{4})");
@@ -66,6 +72,16 @@ public final class DeadLetterMetadata {
     /** Whether the subscribers of the dead letter topic have got this message before. */
     public static boolean isRequeued(Map<String, String> metadata) {
         return metadata.containsKey(REQUEUED);
+    }
+
+    /** The value of {@link #REPLAY_FOR}. */
+    public static String subscriber(String appId, String group) {
+        return escaped(appId) + "~~" + escaped(group);
+    }
+
+    /** Whether a value of {@link #REPLAY_FOR} has this app id or this consumer group. */
+    public static boolean names(String subscriber, String appId, String group) {
+        return subscriber.startsWith(escaped(appId) + "~~") || subscriber.endsWith("~~" + escaped(group));
     }
 
     /** A name as these metadata have it: percent-encoded with a tilde, so that it survives headers and Kafka's {@code escapeHeaders}. */

@@ -24,7 +24,8 @@ public record Outcome(
 
     public static final Outcome SUCCEEDED = new Outcome(Kind.SUCCEEDED, "");
     public static final Outcome COMMITTED = new Outcome(Kind.COMMITTED, "");
-    public static final Outcome NOT_FOUND = new Outcome(Kind.NOT_FOUND, "");
+    public static final Outcome NOT_FOUND =
+            new Outcome(Kind.NOT_FOUND, "the application has responded with status 404");
 
     public static final Outcome RETURNED = new Outcome(Kind.RETURNED, "");
 
@@ -51,7 +52,7 @@ public record Outcome(
 
         /**
          * The application has answered a job with status 404, either on purpose or because it has no handler. The job is offered to each
-         * other instance once, and then counts as delivered.
+         * other instance once, and is then kept as a failed trigger, without a retry.
          */
         NOT_FOUND
     }
@@ -96,6 +97,14 @@ public record Outcome(
 
     public Outcome(Kind kind, String reason) {
         this(kind, reason, null);
+    }
+
+    /** @param task of a run that was cut off, if a duplicate can have overwritten its row; it then becomes a failed trigger */
+    public static Outcome returned(@Nullable FailedTask task) {
+        return task == null
+                ? RETURNED
+                : new Outcome(
+                        Kind.RETURNED, "its run was cut off after a duplicate had taken its place", null, "", task);
     }
 
     public static Outcome failed(String reason) {

@@ -110,15 +110,6 @@ public final class TriggerLog {
         }
     }
 
-    public static void evicted(String method, int count, long maxBytes) {
-        LOG.warn(
-                "The failed triggers of this process need more than {} KiB of memory, so the oldest of the job method '{}' are deleted despite"
-                        + " their retention (cure: retry or discard failed triggers, or form a cluster in a database): {}",
-                maxBytes >> 10,
-                method,
-                count);
-    }
-
     public static void manyFailed(String method, String appId, long count) {
         LOG.warn(
                 "The job method '{}' of {} has {} failed triggers in the store (cure: retry or discard them in the dashboard or with"

@@ -78,12 +78,13 @@ public final class TriggerRule {
         if (interval != null) {
             return new Step(new NextAttempt(progress.failed(), now.plus(interval)), false, null);
         }
+        boolean isKept = hasFailed || outcome.kind() == Outcome.Kind.NOT_FOUND;
         try {
             Instant next = nextDue(job, progress, began, now);
-            return new Step(next == null ? null : new NextAttempt(progress.done(next), next), hasFailed, null);
+            return new Step(next == null ? null : new NextAttempt(progress.done(next), next), isKept, null);
         } catch (RuntimeException e) {
             // Another release has accepted the job.
-            return new Step(new NextAttempt(progress.done(NEVER), NEVER), hasFailed, ErrorMessages.of(e));
+            return new Step(new NextAttempt(progress.done(NEVER), NEVER), isKept, ErrorMessages.of(e));
         }
     }
 

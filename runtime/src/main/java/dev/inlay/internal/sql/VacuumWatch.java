@@ -15,8 +15,13 @@ import reactor.core.publisher.Mono;
  */
 public final class VacuumWatch {
 
-    /** An expression that changes with a failover or a restart, after which ids may be assigned again. */
-    public static final String SERVER = "extract(epoch from pg_postmaster_start_time())::text";
+    /**
+     * An expression that changes with a failover or a restart, after which ids may be assigned again. A server that recovers by itself from
+     * the crash of one process keeps its start time, but resets its statistics. Before version 15, reading those waits for a file.
+     */
+    public static final String SERVER = "concat(extract(epoch from pg_postmaster_start_time()), '/',"
+            + " case when current_setting('server_version_num')::int >= 150000"
+            + " then extract(epoch from pg_stat_get_bgwriter_stat_reset_time()) end)";
 
     /** How often {@link #check} is meant to be called. */
     public static final Duration INTERVAL = Duration.ofSeconds(1);

@@ -28,12 +28,14 @@ record KeptTrigger(String id, StoredJob job, String method, Instant failed, Stri
     record Document(
             String id, JobDocument job, @Nullable String method, Instant failed, String reason, boolean retried) {}
 
-    /** The same for all triggers of one registration of a job. */
+    /** The same for the triggers of one registration of a job that are due in one hour. */
     static String idOf(StoredJob stored) {
         Job job = stored.job();
         String registration = stored.created() + " " + job.data().hashCode() + " " + StateJobStorage.name(job.key());
         UUID hash = UUID.nameUUIDFromBytes(registration.getBytes(StandardCharsets.UTF_8));
-        return FailedJobs.id(job.key().name(), hash.getLeastSignificantBits());
+        return FailedJobs.id(
+                job.key().name(),
+                hash.getLeastSignificantBits() + FailedJobs.offsetOf(job.schedule(), stored.created(), stored.due()));
     }
 
     KeptTrigger withNextId() {

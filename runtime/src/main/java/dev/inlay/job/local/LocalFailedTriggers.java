@@ -43,7 +43,7 @@ final class LocalFailedTriggers implements FailedTriggerStore {
     /** Each write encodes the data of its trigger. */
     private static final int PARALLEL_WRITES = 4;
 
-    /** While the memory is full, a method may still use this share of it, so that it keeps its failures beside a flood of others. */
+    /** While the memory is full, a method may still use this share of it, so that it gets jobs beside a flood of other failures. */
     private static final int MIN_SHARE = 16;
 
     private final JobTable table;
@@ -109,19 +109,14 @@ final class LocalFailedTriggers implements FailedTriggerStore {
     Mono<Void> keep(KeptTrigger trigger, boolean isRetry) {
         return Mono.defer(() -> {
             KeptTrigger kept = trigger;
-            List<String> evicted;
             synchronized (table) {
                 while (!isRetry && isTaken(kept)) {
                     kept = kept.withNextId();
                 }
                 put(kept);
-                evicted = removeOldest(kept.method(), oldest -> isMemoryFull(oldest.method()));
                 growth.counted(QueueNames.failed(prefix, kept.method()), failed.size(kept.method()), time.now());
             }
-            if (!evicted.isEmpty()) {
-                TriggerLog.evicted(kept.method(), evicted.size(), maxBytes);
-            }
-            return writes.write(kept.id()).then(deleteStored(evicted)).then(trim());
+            return writes.write(kept.id()).then(trim());
         });
     }
 
@@ -136,8 +131,19 @@ final class LocalFailedTriggers implements FailedTriggerStore {
                                         .equals(trigger.job().job().key())));
     }
 
-    private boolean isMemoryFull(String method) {
-        return failed.bytes() > maxBytes && failed.size(method) > 1 && failed.bytes(method) > maxBytes / MIN_SHARE;
+    /**
+     * Failed triggers are never evicted, so new jobs are refused instead. The method of a named job may not be known yet, so all jobs are
+     * refused at twice the limit. The caller holds the lock.
+     */
+    void checkRoomFor(String method) {
+        if (failed.bytes() > 2 * maxBytes
+                || (failed.bytes() > maxBytes && failed.bytes(method) > maxBytes / MIN_SHARE)) {
+            throw LocalLimits.tooLarge(
+                    "the failed triggers have",
+                    failed.bytes(),
+                    maxBytes,
+                    "retry or discard them, set their retention, or form a cluster");
+        }
     }
 
     /** A retry has succeeded. */

@@ -173,6 +173,7 @@ final class LocalJobStore implements JobStore {
                     return Mono.just(false);
                 }
                 limits.checkJobs(table.bytes(), LocalLimits.sizeOf(job) - (previous == null ? 0 : previous.bytes()));
+                failed.checkRoomFor(FailedJobs.methodOf(first));
                 created = table.put(first.key(), first.generation(), JobProgress.of(job, attempt));
             }
             return writes.write(first.key())

@@ -42,7 +42,7 @@ record LocalLimits(long jobs, long inProgress, long listed, long failed) {
         }
     }
 
-    private static JobSchedulerException tooLarge(String subject, long bytes, long limit, String cure) {
+    static JobSchedulerException tooLarge(String subject, long bytes, long limit, String cure) {
         return new JobSchedulerException(
                 JobSchedulerException.Reason.FAILED,
                 subject + " " + (bytes >> 10) + " KiB (expected: at most " + (limit >> 10) + " KiB; cure: " + cure

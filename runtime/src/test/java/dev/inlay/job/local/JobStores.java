@@ -10,6 +10,7 @@ import dev.inlay.component.ResourceSource;
 import dev.inlay.state.ActorStore;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 
 /** State stores in memory, for the tests of jobs. */
 public final class JobStores {
@@ -22,8 +23,9 @@ public final class JobStores {
         return new ActorStore(new OneStore(new MemoryStore()), "store");
     }
 
-    public static InlayRuntimes.Builder withStore(InlayRuntimes.Builder builder) {
-        return builder.factories(List.of(new Factory()))
+    public static InlayRuntimes.Builder withStore(InlayRuntimes.Builder builder, ComponentFactory... others) {
+        return builder.factories(Stream.concat(Stream.of(new Factory()), Stream.of(others))
+                        .toList())
                 .component(ComponentManifest.of("store", TYPE, "v1", Map.of(), ResourceSource.of("the test")))
                 .defaultActorStore("store");
     }

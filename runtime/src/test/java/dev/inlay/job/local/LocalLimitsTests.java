@@ -2,6 +2,7 @@ package dev.inlay.job.local;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.inlay.component.AppIdentity;
 import dev.inlay.internal.schedule.Throttle;
@@ -118,23 +119,7 @@ class LocalLimitsTests {
     }
 
     @Test
-    void theOldestFailedTriggersGiveWayOnlyByBytes() {
-        respond(Mono.error(new IllegalStateException("no")));
-        for (String name : List.of("a", "b", "c", "d")) {
-            schedule(name, 0);
-            advance(10);
-        }
-        assertThat(failed()).containsExactly("d", "c", "b", "a");
-
-        for (String name : List.of("e", "f")) {
-            schedule(name, 200 * KIB);
-            advance(10);
-        }
-        assertThat(failed()).containsExactly("f");
-    }
-
-    @Test
-    void aMethodThatFillsTheMemoryEvictsOnlyItsOwnFailedTriggers() {
+    void a_method_whose_failed_triggers_fill_the_memory_gets_no_new_jobs() {
         respond(Mono.error(new IllegalStateException("no")));
         JobKey payout = new JobKey(JobTarget.actor("Account", "1"), "payout");
         scheduler.deliverReminders(Set.of("Account"), job -> Mono.error(new IllegalStateException("no")));
@@ -142,12 +127,16 @@ class LocalLimitsTests {
                 .schedule(new Job(payout, null, "0s", null, null, JobData.NONE, null), true)
                 .block();
         advance(10);
-        for (String name : List.of("a", "b", "c", "d")) {
+        for (String name : List.of("a", "b")) {
             schedule(name, 200 * KIB);
             advance(10);
         }
 
-        assertThat(failed()).containsExactly("d", "payout");
+        assertThatThrownBy(() -> schedule("c", 1)).hasMessageContaining("retry or discard them");
+        scheduler
+                .schedule(new Job(payout, null, "1h", null, null, JobData.NONE, null), true)
+                .block();
+        assertThat(failed()).containsExactly("b", "a", "payout");
     }
 
     @Test

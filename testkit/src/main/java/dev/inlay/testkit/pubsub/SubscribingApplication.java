@@ -95,9 +95,10 @@ final class SubscribingApplication implements AutoCloseable {
             return OwnDeadLetters.placeOf(broker);
         }
 
+        /** This runtime has no scheduler, so each broker has to take its dead letters. */
         @Override
         public Mono<Usage> deadLetterUsage(String topic) {
-            return broker instanceof OwnDeadLetters own ? own.deadLetterUsage(topic) : Mono.empty();
+            return Mono.just(new Usage(0, 0));
         }
 
         @Override

@@ -47,10 +47,18 @@ class DaprdRabbitTests {
     static Stream<Arguments> settings() {
         Map<String, String> kept = Map.of("deletedWhenUnused", "false");
         return Stream.of(
-                Arguments.of("defaults", Map.of(), Map.of()),
+                Arguments.of("defaults", Map.of("deletedWhenUnused", "true"), Map.of()),
                 Arguments.of(
                         "limits",
-                        Map.of("enableDeadLetter", "true", "maxLen", "1000", "maxLenBytes", "1000000"),
+                        Map.of(
+                                "deletedWhenUnused",
+                                "true",
+                                "enableDeadLetter",
+                                "true",
+                                "maxLen",
+                                "1000",
+                                "maxLenBytes",
+                                "1000000"),
                         Map.of("maxPriority", "5")),
                 Arguments.of("quorum", kept, Map.of("queueType", "quorum")));
     }
@@ -93,11 +101,14 @@ class DaprdRabbitTests {
             }
 
             List<String> theirs = application.received();
-            Awaitility.await().atMost(Calls.TIMEOUT).untilAsserted(() -> assertThat(
-                            Stream.of(ours, theirs).flatMap(List::stream).filter(data -> !data.equals("probe")))
-                    .containsExactlyInAnyOrderElementsOf(IntStream.range(0, MESSAGES)
-                            .mapToObj(Integer::toString)
-                            .toList()));
+            Awaitility.await()
+                    .atMost(Calls.TIMEOUT)
+                    .untilAsserted(() -> assertThat(Stream.of(ours, theirs)
+                                    .flatMap(List::stream)
+                                    .filter(data -> !data.equals("probe")))
+                            .containsExactlyInAnyOrderElementsOf(IntStream.range(0, MESSAGES)
+                                    .mapToObj(Integer::toString)
+                                    .toList()));
             assertThat(publishers(ours)).containsExactlyInAnyOrder(true, false);
             assertThat(publishers(theirs)).containsExactlyInAnyOrder(true, false);
         } finally {

@@ -3,6 +3,7 @@ package dev.inlay.brokers;
 import static dev.inlay.brokers.RabbitFixture.eventually;
 import static dev.inlay.testkit.component.Calls.await;
 import static dev.inlay.testkit.component.Calls.failureOf;
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.inlay.binding.BindingEvent;
@@ -15,7 +16,6 @@ import dev.inlay.testkit.binding.InputBindingKit;
 import dev.inlay.testkit.binding.OutputBindingKit;
 import dev.inlay.testkit.binding.Restart;
 import dev.inlay.testkit.component.TestManifest;
-import dev.inlay.testkit.internal.ConsoleOutput;
 import dev.inlay.testkit.kafka.KafkaServer;
 import java.util.List;
 import java.util.Map;
@@ -25,8 +25,6 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Nested;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
 import reactor.core.publisher.Mono;
 
 /** The Kafka binding passes the compatibility kits. */
@@ -100,30 +98,40 @@ class KafkaBindingTests {
             eventually(() -> assertThat(events)
                     .extracting(event -> event.metadata().get("n"))
                     .containsExactlyInAnyOrder("1", "2", "3"));
-            assertThat(events).extracting(BindingEvent::metadata).anySatisfy(metadata -> assertThat(metadata)
-                    .containsAllEntriesOf(Map.of("n", "2", "__key", "ann", "__topic", topic, "__offset", "1")));
+            assertThat(events)
+                    .extracting(BindingEvent::metadata)
+                    .anySatisfy(metadata -> assertThat(metadata)
+                            .containsAllEntriesOf(Map.of("n", "2", "__key", "ann", "__topic", topic, "__offset", "1")));
             assertThat(binding.redelivers()).isFalse();
         } finally {
             await(binding.close());
         }
     }
 
-    @ParameterizedTest
-    @CsvSource({"'', true", "false, false", "true, false"})
-    void a_reader_is_warned_that_failed_events_are_lost_unless_it_has_chosen(String retries, boolean isWarned) {
+    @Test
+    void without_settings_the_first_group_gets_an_earlier_event_until_it_is_handled_and_a_later_group_does_not() {
+        await(other.publish(new BrokerMessage(topic, "early".getBytes(UTF_8), Map.of())));
         InputBinding binding = manifest("bindings.kafka")
+                .with("initialOffset", "")
                 .with("topics", topic)
-                .with("consumeRetryEnabled", retries)
                 .create(InputBinding.class);
-        await(binding.init());
+        MessageBroker later = manifest("pubsub.kafka").with("initialOffset", "").create(MessageBroker.class);
+        await(binding.init().then(later.init()));
+        List<BindingEvent> attempts = new CopyOnWriteArrayList<>();
+        try {
+            binding.read(
+                            Mono.never(),
+                            event -> attempts.add(event) && attempts.size() == 1
+                                    ? Mono.error(new IllegalStateException("down"))
+                                    : Mono.empty())
+                    .subscribe(_ -> {}, _ -> {});
 
-        String log = ConsoleOutput.during(
-                () -> binding.read(Mono.never(), event -> Mono.empty()).subscribe(done -> {}, closed -> {}));
-        await(binding.close());
-
-        assertThat(log.contains("is skipped and lost (cure: set consumeRetryEnabled"))
-                .as(log)
-                .isEqualTo(isWarned);
+            eventually(() -> assertThat(attempts).hasSize(2));
+            eventually(
+                    () -> assertThat(await(later.countWaiting(topic, "later"))).isZero());
+        } finally {
+            await(binding.close().then(later.close()));
+        }
     }
 
     @Test

@@ -76,7 +76,7 @@ class KafkaRecordTests {
 
     @Test
     void read_committed_leaves_out_aborted_and_open_transactions_and_no_lag_remains() throws Exception {
-        MessageBroker broker = open(Map.of("isolationLevel", "read_committed"));
+        MessageBroker broker = open(Map.of());
         try (Producer<byte[], byte[]> transactions =
                 producer(Map.of("bootstrap.servers", server.address(), "transactional.id", "shop"))) {
             transactions.initTransactions();

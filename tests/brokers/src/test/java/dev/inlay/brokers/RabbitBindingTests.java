@@ -19,7 +19,6 @@ import dev.inlay.testkit.binding.OutputBindingKit;
 import dev.inlay.testkit.binding.Restart;
 import dev.inlay.testkit.component.Calls;
 import dev.inlay.testkit.component.TestManifest;
-import dev.inlay.testkit.internal.ConsoleOutput;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
@@ -115,13 +114,12 @@ class RabbitBindingTests {
     }
 
     @Test
-    void a_transient_queue_is_reported_unless_the_manifest_asks_for_it() {
-        assertThat(logOfOpening(Map.of())).contains("cure: set durable");
-        assertThat(logOfOpening(Map.of("durable", "false"))).doesNotContain("cure: set durable");
-    }
+    void a_new_queue_is_durable() throws IOException {
+        open(Map.of());
 
-    private String logOfOpening(Map<String, String> metadata) {
-        return ConsoleOutput.during(() -> open(metadata));
+        // The server refuses a declaration with other settings.
+        assertThat(channel.queueDeclare(queue, true, false, false, null).getQueue())
+                .isEqualTo(queue);
     }
 
     @Test

@@ -20,7 +20,6 @@ class RabbitBrokerKitTests extends MessageBrokerKit {
     protected MessageBroker createBroker() {
         return TestManifest.of("pubsub.rabbitmq")
                 .with("connectionString", server.uri())
-                .with("deletedWhenUnused", "false")
                 .create(MessageBroker.class);
     }
 

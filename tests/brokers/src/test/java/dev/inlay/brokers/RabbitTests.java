@@ -178,7 +178,7 @@ class RabbitTests extends RabbitFixture {
 
     @Test
     void publishers_notice_that_an_exchange_was_deleted_with_its_last_queue() {
-        MessageBroker broker = open(Map.of());
+        MessageBroker broker = open(Map.of("deletedWhenUnused", "true"));
         List<String> received = new CopyOnWriteArrayList<>();
         for (String group : List.of("first", "second")) {
             await(broker.createGroup("deleted", group));

@@ -25,7 +25,7 @@ public final class QueueBindingFactory implements ComponentFactory {
                         .withAliases("queueEndpoint", "queueEndpointUrl", "storageEndpoint", "storageAccountEndpoint"),
                 MetadataField.bool("encodeBase64").withDefault("false"),
                 MetadataField.bool("decodeBase64").withDefault("false"),
-                MetadataField.duration("ttl").withAliases("ttlInSeconds").withDefault("10m"),
+                MetadataField.duration("ttl").withAliases("ttlInSeconds"),
                 MetadataField.duration("initialVisibilityDelay"),
                 MetadataField.duration("visibilityTimeout").withDefault("30s"),
                 MetadataField.duration("pollingInterval").withDefault("10s"));

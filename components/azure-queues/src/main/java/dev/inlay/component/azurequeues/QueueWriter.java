@@ -17,11 +17,8 @@ import java.util.Arrays;
 import java.util.Base64;
 import java.util.Map;
 import java.util.TreeMap;
-import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Function;
 import java.util.regex.Pattern;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 import reactor.core.publisher.Mono;
 
 /** Sends messages, and refuses those that the service would refuse or change. */
@@ -29,24 +26,22 @@ final class QueueWriter {
 
     static final Duration MAX_INVISIBLE = Duration.ofDays(7);
 
-    private static final Logger LOG = LoggerFactory.getLogger(QueueWriter.class);
     private static final int MAX_BYTES = 64 * 1024;
     private static final Pattern NOT_XML = Pattern.compile("[\\x00-\\x08\\x0b\\x0c\\x0e-\\x1f\\ufffe\\uffff]");
+
+    /** The SDK casts the seconds to an int. */
+    private static final Duration FOREVER = Duration.ofSeconds(Integer.MAX_VALUE);
 
     private final AzureCalls<QueueAsyncClient> calls;
     private final boolean encodesBase64;
     private final Duration defaultTtl;
     private final Duration defaultDelay;
-    private final String displayName;
-    private final AtomicBoolean mustWarnOfTtl;
 
     QueueWriter(AzureCalls<QueueAsyncClient> calls, ComponentContext context) {
         ComponentMetadata metadata = context.metadata();
-        displayName = context.displayName();
-        mustWarnOfTtl = new AtomicBoolean(metadata.isDefaulted("ttl"));
         this.calls = calls;
         encodesBase64 = metadata.flag("encodeBase64");
-        defaultTtl = metadata.duration("ttl", Duration.ofMinutes(10));
+        defaultTtl = metadata.duration("ttl", FOREVER);
         defaultDelay = metadata.duration("initialVisibilityDelay", Duration.ZERO);
         check(defaultTtl, defaultDelay, InvalidComponentException::new);
     }
@@ -67,15 +62,9 @@ final class QueueWriter {
         Duration ttl = duration(metadata, "ttl", duration(metadata, "ttlInSeconds", defaultTtl));
         Duration delay = duration(metadata, "initialVisibilityDelay", defaultDelay);
         check(ttl, delay, BindingException::invalidRequest);
-        if (ttl.equals(defaultTtl) && mustWarnOfTtl.getAndSet(false)) {
-            LOG.warn(
-                    "{}: Azure deletes a message that nobody has handled within {} (cure: set ttl, such as 168h)",
-                    displayName,
-                    Durations.format(ttl));
-        }
         String text = text(QuotedText.unquote(request.data()));
-        // The SDK casts the seconds to an int.
-        Duration bounded = Duration.ofSeconds(Math.min(ttl.toSeconds(), Integer.MAX_VALUE));
+        // For Azure, -1 means no expiry.
+        Duration bounded = ttl.compareTo(FOREVER) < 0 ? ttl : Duration.ofSeconds(-1);
         return calls.once(text.length(), client -> client.sendMessageWithResponse(text, delay, bounded))
                 .then();
     }

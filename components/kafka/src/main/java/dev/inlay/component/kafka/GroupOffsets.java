@@ -6,17 +6,23 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.ExecutionException;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import org.apache.kafka.clients.admin.Admin;
+import org.apache.kafka.clients.admin.GroupListing;
+import org.apache.kafka.clients.admin.ListConsumerGroupOffsetsResult;
+import org.apache.kafka.clients.admin.ListConsumerGroupOffsetsSpec;
 import org.apache.kafka.clients.admin.ListOffsetsOptions;
 import org.apache.kafka.clients.admin.OffsetSpec;
 import org.apache.kafka.clients.consumer.OffsetAndMetadata;
 import org.apache.kafka.common.KafkaException;
 import org.apache.kafka.common.KafkaFuture;
 import org.apache.kafka.common.TopicPartition;
+import org.apache.kafka.common.errors.AuthorizationException;
+import org.apache.kafka.common.errors.GroupIdNotFoundException;
 import org.apache.kafka.common.errors.InterruptException;
 import org.apache.kafka.common.errors.UnknownMemberIdException;
 import org.apache.kafka.common.errors.UnknownTopicOrPartitionException;
@@ -93,7 +99,7 @@ final class GroupOffsets {
                 .orElseGet(() -> settings.startsWithOldest() || others.isEmpty()
                         ? new Beginning(partitions.size(), 0)
                         : committed.isEmpty()
-                                ? new Beginning(partitions.size(), since.toEpochMilli())
+                                ? new Beginning(partitions.size(), isFirstGroup(partitions) ? 0 : since.toEpochMilli())
                                 : takenOver(partitions, starts));
         // The ends first: a message that is published between these calls must not be left out.
         Map<TopicPartition, Long> ends = offsets(others, OffsetSpec.latest());
@@ -105,6 +111,34 @@ final class GroupOffsets {
                 beginning.start(
                         partition.partition(), firsts.getOrDefault(partition, 0L), end, newest.get(partition))));
         return new Starts(beginning, starts, committed.isEmpty());
+    }
+
+    /** A group that this user may not describe is not seen, so the new group gets too much rather than too little. */
+    private boolean isFirstGroup(Set<TopicPartition> partitions) {
+        if (!settings.firstGroupStartsWithOldest()) {
+            return false;
+        }
+        ListConsumerGroupOffsetsSpec ofTopic = new ListConsumerGroupOffsetsSpec().topicPartitions(partitions);
+        Map<String, ListConsumerGroupOffsetsSpec> groups = get(
+                        admin.listGroups().valid())
+                .stream()
+                .filter(group ->
+                        group.isSimpleConsumerGroup() || group.protocol().equals("consumer"))
+                .collect(Collectors.toMap(GroupListing::groupId, _ -> ofTopic, (one, _) -> one));
+        if (groups.isEmpty()) {
+            return true;
+        }
+        ListConsumerGroupOffsetsResult offsets = admin.listConsumerGroupOffsets(groups);
+        return groups.keySet().stream().noneMatch(group -> hasOffsets(offsets, group));
+    }
+
+    private static boolean hasOffsets(ListConsumerGroupOffsetsResult offsets, String group) {
+        try {
+            return get(offsets.partitionsToOffsetAndMetadata(group)).values().stream()
+                    .anyMatch(Objects::nonNull);
+        } catch (AuthorizationException | GroupIdNotFoundException notSeen) {
+            return false;
+        }
     }
 
     /**

@@ -35,7 +35,6 @@ final class KafkaBinding implements InputBinding, OutputBinding {
     private final String displayName;
     private final KafkaBroker broker;
     private final boolean retries;
-    private final boolean skipsByDefault;
     private final List<String> topics;
     private final @Nullable String publishTopic;
     private final Sinks.Empty<Void> closed = Sinks.empty();
@@ -44,7 +43,6 @@ final class KafkaBinding implements InputBinding, OutputBinding {
         this.displayName = context.displayName();
         this.broker = new KafkaBroker(context.time(), settings);
         this.retries = settings.retries();
-        this.skipsByDefault = context.metadata().isDefaulted(Redelivery.ENABLED);
         this.topics = Arrays.stream(
                         Objects.requireNonNullElse(context.metadata().find(TOPICS), "")
                                 .split(",", -1))
@@ -103,11 +101,6 @@ final class KafkaBinding implements InputBinding, OutputBinding {
         if (topics.isEmpty()) {
             return Mono.firstWithSignal(stop, closed.asMono())
                     .doFirst(() -> LOG.warn("{}: nothing is read, because the manifest has no 'topics'", displayName));
-        }
-        if (skipsByDefault) {
-            LOG.warn(
-                    "{}: an event whose handler fails is skipped and lost (cure: set consumeRetryEnabled to true; to keep this behaviour, set it to false)",
-                    displayName);
         }
         MessageHandler events = message -> handler.handle(new BindingEvent(message.data(), message.metadata()))
                 .then();

@@ -21,7 +21,7 @@ public final class KafkaBindingFactory implements ComponentFactory {
                         Stream.of(
                                 MetadataField.string(KafkaBinding.TOPICS),
                                 MetadataField.string(KafkaBinding.PUBLISH_TOPIC)),
-                        KafkaSettings.fields().stream().map(Redelivery::forBinding))
+                        KafkaSettings.fields().stream())
                 .toList();
     }
 

@@ -64,9 +64,9 @@ final class KafkaSettings {
             MetadataField.string("consumerGroup"),
             MetadataField.string("consumerID"),
             MetadataField.string("clientID"),
-            MetadataField.string("initialOffset").withDefault("newest").oneOf("newest", "oldest"),
+            MetadataField.string("initialOffset").oneOf("newest", "oldest"),
             MetadataField.string("isolationLevel")
-                    .withDefault("read_uncommitted")
+                    .withDefault("read_committed")
                     .oneOf("read_uncommitted", "read_committed"),
             MetadataField.number("maxMessageBytes"),
             MetadataField.duration("heartbeatInterval").withDefault("3s"),
@@ -165,7 +165,12 @@ final class KafkaSettings {
     }
 
     boolean startsWithOldest() {
-        return metadata.get("initialOffset").equalsIgnoreCase("oldest");
+        return "oldest".equalsIgnoreCase(metadata.find("initialOffset"));
+    }
+
+    /** Whether the first consumer group of a topic gets what was published before it, so that applications can start in any order. */
+    boolean firstGroupStartsWithOldest() {
+        return metadata.find("initialOffset") == null;
     }
 
     IsolationLevel isolation() {

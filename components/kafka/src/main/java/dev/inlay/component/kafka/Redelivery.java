@@ -45,11 +45,6 @@ record Redelivery(Backoff backoff, long maxRetries, Duration maxElapsed) {
                     BACK_OFF.stream())
             .toList();
 
-    /** Dapr's binding does not retry unless the manifest says so. */
-    static MetadataField forBinding(MetadataField field) {
-        return field.name().equals(ENABLED) ? field.withDefault("false") : field;
-    }
-
     /** Whether a message that has failed is delivered again at all. */
     boolean retries() {
         return maxRetries != 0;

@@ -6,6 +6,7 @@ import dev.inlay.component.ComponentContext;
 import dev.inlay.component.ComponentFactory;
 import dev.inlay.component.MetadataField;
 import dev.inlay.internal.sql.ApplicationConnections;
+import dev.inlay.internal.sql.Database;
 import java.util.List;
 import java.util.function.Supplier;
 
@@ -36,6 +37,10 @@ final class MySqlClusterStoreFactory implements ComponentFactory {
         return new SqlClusterStore(
                 server,
                 server.database(),
+                new Database(
+                        server.database().pool(),
+                        LockTimeout.SHORTEST,
+                        server.database().timeout()),
                 server.reserve("lease"),
                 server.reserve("mailbox"),
                 members,

@@ -6,20 +6,18 @@ import dev.inlay.internal.deadletter.OwnDeadLetters.Usage;
 import dev.inlay.internal.sql.Database;
 import dev.inlay.internal.sql.MySqlKeys;
 import dev.inlay.internal.sql.MySqlProbes;
-import dev.inlay.internal.sql.Session;
 import dev.inlay.pubsub.internal.sql.BrokerSettings;
+import dev.inlay.pubsub.internal.sql.GroupRows;
 import dev.inlay.pubsub.internal.sql.MessageStore;
 import dev.inlay.pubsub.internal.sql.NewMessage;
 import dev.inlay.pubsub.internal.sql.Run;
 import dev.inlay.pubsub.internal.sql.Settlement;
 import dev.inlay.pubsub.internal.sql.SqlBroker;
 import dev.inlay.time.TimeSource;
-import java.sql.SQLException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
-import java.util.Objects;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import reactor.core.Disposable;
@@ -37,6 +35,7 @@ final class MySqlMessages implements MessageStore {
     private final ServerAccess server;
     private final Database database;
     private final MessageSchema schema;
+    private final GroupRows groupRows;
     private final MessageTaker taker;
     private final MessageWriter writer;
     private final TimeSource time;
@@ -48,6 +47,7 @@ final class MySqlMessages implements MessageStore {
         this.server = server;
         this.database = server.database();
         this.schema = schema;
+        this.groupRows = new GroupRows(schema.groups(), schema.messages(), "on duplicate key update name = name");
         this.taker = new MessageTaker(schema, json, settings.lease());
         this.writer = new MessageWriter(schema);
         this.time = settings.time();
@@ -91,18 +91,17 @@ final class MySqlMessages implements MessageStore {
         return database.run(0, session -> {
             MySqlKeys.checkLength("the name of the topic", topic, MessageSchema.MAX_NAME_BYTES);
             MySqlKeys.checkLength("the name of the consumer group", name, MessageSchema.MAX_NAME_BYTES);
-            // Reads first, because an insert uses up an id even if it is ignored.
-            Integer known = findGroup(session, topic, name);
-            if (known != null) {
-                return known;
-            }
-            session.update("insert ignore into " + schema.groups() + " (topic, name) values (?, ?)", topic, name);
-            return Objects.requireNonNull(findGroup(session, topic, name), "the consumer group was not created");
+            return groupRows.group(session, topic, name);
         });
     }
 
-    private @Nullable Integer findGroup(Session session, String topic, String name) throws SQLException {
-        return session.queryFirst(idOfGroup(), row -> row.require(0, Integer.class), topic, name);
+    @Override
+    public Mono<Void> reserve(String topic) {
+        return database.run(0, session -> {
+                    MySqlKeys.checkLength("the name of the topic", topic, MessageSchema.MAX_NAME_BYTES);
+                    return groupRows.reserve(session, topic);
+                })
+                .then();
     }
 
     private String idOfGroup() {

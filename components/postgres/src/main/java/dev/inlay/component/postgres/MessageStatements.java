@@ -8,7 +8,6 @@ import dev.inlay.internal.sql.VacuumWatch;
  * <p>Statistics say nothing about tables that are empty most of the time and then full. So the statements are written in such a way that the
  * server can only go from the few rows that it knows to the others, by an index: with arrays and {@code lateral} instead of joins.
  *
- * @param group creates a consumer group if it does not exist, and returns its number
  * @param insert stores messages for each group of their topics, and sends one notification with the numbers of these groups
  * @param insertForGroup stores messages for one group
  * @param take leases messages that wait, of each lane the first one, and reads those that follow
@@ -22,7 +21,6 @@ import dev.inlay.internal.sql.VacuumWatch;
  * @param expire removes messages whose time to live has passed, which matters for groups without members
  */
 record MessageStatements(
-        String group,
         String insert,
         String insertForGroup,
         String take,
@@ -43,11 +41,6 @@ record MessageStatements(
             where group_id = any($1::integer[]) and id = any($2::bigint[])
             and attempts = ($3::integer[])[array_position($2, id)]
             and ('x' || encode(substr(sha256(data), 1, 8), 'hex'))::bit(64)::bigint = ($4::bigint[])[array_position($2, id)]""";
-
-    private static final String GROUP = """
-            insert into :groups (topic, name) values ($1, $2)
-            on conflict (topic, name) do update set name = excluded.name
-            returning id""";
 
     /** A notification has at most 8000 bytes; an empty one is for all groups. */
     private static final String INSERT = """
@@ -168,7 +161,6 @@ record MessageStatements(
 
     static MessageStatements of(Schema schema) {
         return new MessageStatements(
-                in(schema, GROUP),
                 in(schema, INSERT),
                 in(schema, INSERT_FOR_GROUP),
                 in(schema, TAKE.replace(":walk", WALK).replaceAll(":(new|lane|due)Floor", "")),

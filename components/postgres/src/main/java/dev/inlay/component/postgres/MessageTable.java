@@ -10,6 +10,7 @@ import dev.inlay.internal.text.Sha256;
 import dev.inlay.pubsub.BrokerMessage;
 import dev.inlay.pubsub.internal.sql.BrokerSettings;
 import dev.inlay.pubsub.internal.sql.GroupChangedException;
+import dev.inlay.pubsub.internal.sql.GroupRows;
 import dev.inlay.pubsub.internal.sql.MessageStore;
 import dev.inlay.pubsub.internal.sql.NewMessage;
 import dev.inlay.pubsub.internal.sql.Run;
@@ -62,6 +63,7 @@ final class MessageTable implements MessageStore {
     private final Schema schema;
     private final Database database;
     private final MessageStatements sql;
+    private final GroupRows groups;
     private final MessageFloors floors;
     private final JsonCodec json;
     private final Duration lease;
@@ -72,6 +74,8 @@ final class MessageTable implements MessageStore {
         this.schema = schema;
         this.database = server.database(PLANS);
         this.sql = MessageStatements.of(schema);
+        this.groups = new GroupRows(
+                schema.groups(), schema.messages(), "on conflict (topic, name) do update set name = excluded.name");
         this.floors = new MessageFloors(database, schema.messages());
         this.json = json;
         this.lease = settings.lease();
@@ -96,9 +100,9 @@ final class MessageTable implements MessageStore {
     private Mono<Void> listen(Readers readers) {
         Runnable wakeAll = () -> readers.wake(group -> true);
         return server.listen(schema.channel(), wakeAll)
-                .doOnNext(groups -> {
-                    List<String> numbers = List.of(groups.split(","));
-                    readers.wake(group -> groups.isEmpty() || numbers.contains(Integer.toString(group)));
+                .doOnNext(woken -> {
+                    List<String> numbers = List.of(woken.split(","));
+                    readers.wake(group -> woken.isEmpty() || numbers.contains(Integer.toString(group)));
                 })
                 .then()
                 .doOnTerminate(wakeAll);
@@ -111,7 +115,12 @@ final class MessageTable implements MessageStore {
 
     @Override
     public Mono<Integer> group(String topic, String name) {
-        return database.queryFirst(sql.group(), row -> row.require(0, Integer.class), topic, name);
+        return database.run(0, session -> groups.group(session, topic, name));
+    }
+
+    @Override
+    public Mono<Void> reserve(String topic) {
+        return database.run(0, session -> groups.reserve(session, topic)).then();
     }
 
     @Override
@@ -176,10 +185,12 @@ final class MessageTable implements MessageStore {
 
     private static Collection<Run> runs(int group, List<TakenRow> rows) {
         Map<Long, Run> runs = new LinkedHashMap<>();
-        rows.stream().sorted(Comparator.comparingLong(row -> row.entry().id())).forEach(row -> runs.computeIfAbsent(
-                        row.first(), first -> new Run(group, row.attempts(), new ArrayList<>()))
-                .entries()
-                .add(row.entry()));
+        rows.stream()
+                .sorted(Comparator.comparingLong(row -> row.entry().id()))
+                .forEach(row -> runs.computeIfAbsent(
+                                row.first(), first -> new Run(group, row.attempts(), new ArrayList<>()))
+                        .entries()
+                        .add(row.entry()));
         return runs.values();
     }
 

@@ -7,7 +7,9 @@ import dev.inlay.component.ComponentContext;
 import dev.inlay.component.ComponentFactory;
 import dev.inlay.component.MetadataField;
 import dev.inlay.internal.sql.ApplicationDatabase;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 
@@ -44,9 +46,12 @@ public final class PostgresClusterStoreFactory implements ComponentFactory {
                 TablePrefix.of(context.metadata(), "cluster_jobs", "cluster_jobs_queue", "cluster_scheduler_replicas")
                         + "cluster_";
         Server server = servers.shared(context, prefix + "version");
+        Map<String, String> impatient = new HashMap<>(PostgresMembers.SETTINGS);
+        impatient.put("lock_timeout", "250ms");
         return new SqlClusterStore(
                 server,
                 server.database(PostgresMembers.SETTINGS),
+                server.database(impatient),
                 server.reserve("lease", PostgresMembers.SETTINGS),
                 server.reserve("mailbox", PostgresMembers.SETTINGS),
                 new PostgresMembers(prefix),

@@ -3,6 +3,7 @@ package dev.inlay.component.rabbitmq;
 import com.rabbitmq.client.AMQP.BasicProperties;
 import com.rabbitmq.client.Envelope;
 import com.rabbitmq.client.LongString;
+import dev.inlay.internal.deadletter.DeadLetterMetadata;
 import dev.inlay.internal.event.BinaryMode;
 import dev.inlay.pubsub.BrokerMessage;
 import dev.inlay.pubsub.Subscription;
@@ -77,7 +78,10 @@ final class MessageProperties {
             properties.headers(headers);
         } else {
             Map<String, Object> headers = new HashMap<>(metadata);
-            headers.keySet().removeIf(name -> !name.equals(BrokerMessage.ID) && BinaryMode.attribute(name) == null);
+            headers.keySet()
+                    .removeIf(name -> !name.equals(BrokerMessage.ID)
+                            && !name.equals(DeadLetterMetadata.REPLAY_FOR)
+                            && BinaryMode.attribute(name) == null);
             if (key != null) {
                 headers.put(BrokerMessage.KEY, key);
             }
@@ -247,6 +251,7 @@ final class MessageProperties {
         Map<String, String> metadata = new TreeMap<>();
         put(metadata, BrokerMessage.KEY, headers.get(BrokerMessage.KEY));
         put(metadata, BrokerMessage.ID, headers.remove(BrokerMessage.ID));
+        put(metadata, DeadLetterMetadata.REPLAY_FOR, headers.remove(DeadLetterMetadata.REPLAY_FOR));
         String key = firstKey == null ? routingKey : firstKey.toString();
         put(metadata, ROUTING_KEY, key.isEmpty() ? null : key);
         if (hasAttributes(headers)) {

@@ -17,7 +17,6 @@ import dev.inlay.error.ErrorMessages;
 import dev.inlay.internal.delivery.DeliverySettings;
 import dev.inlay.pubsub.SubscribeRequest;
 import dev.inlay.time.TimeSource;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -60,11 +59,7 @@ final class RabbitBinding implements InputBinding, OutputBinding {
         this.consuming = new RabbitConnection(connections, context.app().appId());
         this.topology = new Topology(consuming, settings);
         this.publisher = new RabbitPublisher(publishing, new Topology(publishing, settings), settings, time);
-        this.warnings = new ArrayList<>(UnusedFields.ofTls(metadata, connections));
-        if (metadata.isDefaulted("durable") && !queue.isExclusive() && !queue.isDeletedWhenUnused()) {
-            warnings.add("a restart of RabbitMQ deletes a queue that this binding creates, with its messages"
-                    + " (cure: set durable to true for a new queue; to keep this behaviour, set it to false)");
-        }
+        this.warnings = UnusedFields.ofTls(metadata, connections);
     }
 
     @Override

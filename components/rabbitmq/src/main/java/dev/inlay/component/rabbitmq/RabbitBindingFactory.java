@@ -19,7 +19,7 @@ public final class RabbitBindingFactory implements ComponentFactory {
         return List.of(
                 MetadataField.string("host").asRequired("missing host address").asSensitive(),
                 MetadataField.string("queueName").asRequired("missing queue Name"),
-                MetadataField.bool("durable").withDefault("false"),
+                MetadataField.bool("durable").withDefault("true"),
                 MetadataField.bool("deleteWhenUnused").withDefault("false"),
                 MetadataField.bool("exclusive").withDefault("false"),
                 MetadataField.duration("ttl").withAliases("ttlInSeconds"),

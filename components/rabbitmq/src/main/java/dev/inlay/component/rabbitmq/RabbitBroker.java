@@ -60,15 +60,7 @@ final class RabbitBroker implements MessageBroker, OwnDeadLetters {
     @Override
     public Mono<Void> init() {
         return ping().onErrorMap(RabbitConnection::isRefusedLogin, LoginRefusedException::new)
-                .doOnSuccess(done -> {
-                    warnings.forEach(warning -> LOG.warn("{}: {}", displayName, warning));
-                    if (settings.deletedWhenUnused()) {
-                        LOG.warn(
-                                "{}: while nobody is subscribed, queues are deleted with their messages, as with Dapr. To keep"
-                                        + " them, set deletedWhenUnused to false",
-                                displayName);
-                    }
-                });
+                .doOnSuccess(_ -> warnings.forEach(warning -> LOG.warn("{}: {}", displayName, warning)));
     }
 
     /** Without {@code enableDeadLetter}, a policy of the server can keep what is rejected. */

@@ -30,6 +30,7 @@ record RabbitSettings(
         String exchangeKind,
         boolean isDurable,
         boolean deletedWhenUnused,
+        boolean deletesUnusedExchanges,
         boolean hasDeadLetters,
         @Nullable Long maxLength,
         @Nullable Long maxBytes,
@@ -45,7 +46,7 @@ record RabbitSettings(
     static final List<MetadataField> FIELDS = List.of(
             MetadataField.string("consumerID"),
             MetadataField.bool("durable").withDefault("true"),
-            MetadataField.bool("deletedWhenUnused").withDefault("true"),
+            MetadataField.bool("deletedWhenUnused").withDefault("false"),
             MetadataField.string("exchangeKind").withDefault("fanout").oneOf("fanout", "topic", "direct", "headers"),
             MetadataField.number("maxLen"),
             MetadataField.number("maxLenBytes"),
@@ -84,6 +85,8 @@ record RabbitSettings(
                 exchangeKind == null ? "fanout" : exchangeKind.toLowerCase(Locale.ROOT),
                 metadata.flag("durable"),
                 metadata.flag("deletedWhenUnused"),
+                // Daprd cannot publish to an exchange that differs from its default. One with a queue is never deleted.
+                metadata.flag("deletedWhenUnused") || metadata.isDefaulted("deletedWhenUnused"),
                 metadata.flag("enableDeadLetter"),
                 metadata.number("maxLen"),
                 metadata.number("maxLenBytes"),
@@ -109,6 +112,7 @@ record RabbitSettings(
                 /* exchangeKind= */ "",
                 /* isDurable= */ false,
                 /* deletedWhenUnused= */ false,
+                /* deletesUnusedExchanges= */ false,
                 /* hasDeadLetters= */ false,
                 /* maxLength= */ null,
                 /* maxBytes= */ null,

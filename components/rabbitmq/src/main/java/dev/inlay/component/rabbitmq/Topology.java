@@ -13,7 +13,7 @@ record Topology(RabbitConnection connection, RabbitSettings settings) {
     /** The exchange of a topic has its name. */
     void declareExchange(String topic) throws IOException {
         connection.onChannel(channel -> channel.exchangeDeclare(
-                topic, settings.exchangeKind(), settings.isDurable(), settings.deletedWhenUnused(), null));
+                topic, settings.exchangeKind(), settings.isDurable(), settings.deletesUnusedExchanges(), null));
     }
 
     /** The queue of a group with its exchange, its bindings and its queue for dead letters. */
@@ -46,7 +46,7 @@ record Topology(RabbitConnection connection, RabbitSettings settings) {
         String exchange = queue.deadLetterExchange();
         String letters = queue.deadLetterQueue();
         connection.onChannel(
-                channel -> channel.exchangeDeclare(exchange, "fanout", true, settings.deletedWhenUnused(), null));
+                channel -> channel.exchangeDeclare(exchange, "fanout", true, settings.deletesUnusedExchanges(), null));
         connection.onChannel(
                 channel -> channel.queueDeclare(letters, true, false, settings.deletedWhenUnused(), arguments));
         connection.onChannel(channel -> channel.queueBind(letters, exchange, ""));

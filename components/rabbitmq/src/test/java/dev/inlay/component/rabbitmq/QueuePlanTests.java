@@ -22,7 +22,7 @@ class QueuePlanTests {
     void aQueueIsNamedAfterTheConsumerAndTheTopic() {
         assertThat(plan(MANIFEST, Map.of()))
                 .isEqualTo(new QueuePlan(
-                        "orders", "app-orders", true, false, true, Map.of("x-queue-type", "classic"), List.of("")));
+                        "orders", "app-orders", true, false, false, Map.of("x-queue-type", "classic"), List.of("")));
         assertThat(plan(MANIFEST.with("consumerID", "shop"), Map.of()).name()).isEqualTo("shop-orders");
         assertThat(plan(MANIFEST, Map.of("queueName", "mine")).name()).isEqualTo("mine");
     }

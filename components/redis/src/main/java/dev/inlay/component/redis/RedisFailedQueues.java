@@ -23,24 +23,19 @@ record RedisFailedQueues(JobScript script, JobListing listing) implements Failed
     }
 
     @Override
-    public Mono<List<Kept>> oldest(String queue, Instant until, int limit) {
+    public Mono<List<String>> oldest(String queue, Instant until, int limit) {
         return script.pages("oldest", "", List.of(queue, JobEncoding.time(until), limit), RedisFailedQueues::kept)
                 .concatMapIterable(page -> page, 1)
                 .take(limit)
                 .collectList();
     }
 
-    private static List<Kept> kept(ScriptReply reply) {
-        List<Kept> found = new ArrayList<>();
+    private static List<String> kept(ScriptReply reply) {
+        List<String> found = new ArrayList<>();
         while (reply.hasNext()) {
-            found.add(new Kept(reply.text(), reply.number()));
+            found.add(reply.text());
         }
         return found;
-    }
-
-    @Override
-    public Mono<Long> bytes(String queue) {
-        return script.call("bytes", queue).map(ScriptReply::number);
     }
 
     @Override

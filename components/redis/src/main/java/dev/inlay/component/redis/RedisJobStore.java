@@ -288,21 +288,25 @@ final class RedisJobStore implements JobStore {
 
     @Override
     public Mono<Void> keep(Trigger trigger, Any data, Instant now, String report) {
-        return FailedJobs.keep(this, trigger, report, kept -> script.call(
-                        "create",
-                        List.<Object>of(
-                                kept.key(),
-                                JobEncoding.time(now),
-                                JobEncoding.body(kept, data),
-                                FailedJobs.queueOf(kept),
-                                false,
-                                data.toByteArray()))
-                .map(ScriptReply::flag));
+        return FailedJobs.keep(
+                this,
+                trigger,
+                report,
+                kept -> script.call(
+                                "create",
+                                List.<Object>of(
+                                        kept.key(),
+                                        JobEncoding.time(now),
+                                        JobEncoding.body(kept, data),
+                                        FailedJobs.queueOf(kept),
+                                        false,
+                                        data.toByteArray()))
+                        .map(ScriptReply::flag));
     }
 
     @Override
     public Mono<Boolean> fail(Trigger trigger, @Nullable NextAttempt next, Instant now, String report) {
-        return fail(trigger, trigger.generation(), next, now, report);
+        return fail(trigger, FailedJobs.firstNumber(trigger), next, now, report);
     }
 
     private Mono<Boolean> fail(Trigger trigger, long number, @Nullable NextAttempt next, Instant now, String report) {

@@ -418,10 +418,8 @@ function operations.fail(key, identity, queue, keptKey, failedAt, keptIdentity, 
 end
 
 function operations.oldest(cursor, queue, latest, limit)
-  page(queued(queue, latest .. END), cursor, limit, function(job) add(job.key, size(job)) end)
+  page(queued(queue, latest .. END), cursor, limit, function(job) add(job.key) end)
 end
-
-function operations.bytes(queue) add(redis.call('HGET', sizes, queue) or 0) end
 
 -- The job with a key, if it is in the queue. The result is whether it is.
 local function kept(queue, key, latest)

@@ -8,7 +8,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.google.protobuf.Any;
 import com.google.protobuf.ByteString;
 import dev.inlay.cluster.internal.ClusterStore;
-import dev.inlay.internal.schedule.Retention;
 import dev.inlay.job.internal.store.JobStore;
 import dev.inlay.job.internal.store.ListTooLongException;
 import dev.inlay.job.internal.store.QueuedFailedTriggers;
@@ -139,11 +138,7 @@ class RedisJobStoreTests extends FailedTriggerRules {
         await(Flux.fromIterable(retries)
                 .flatMap(retry -> jobs.fail(retry, null, NOW, "again"))
                 .then());
-        await(failed.limitAll(new Retention(300, Long.MAX_VALUE)));
-        assertThat(result(failed.list(FAILED, 1, NOW)).triggers())
-                .extracting(FailedTrigger::id)
-                .containsExactly(id);
-        assertThat(result(failed.discard(FAILED, null, NOW))).isEqualTo(300);
+        assertThat(result(failed.discard(FAILED, null, NOW))).isEqualTo(MANY);
         assertThat(redis.commands().keys(KEY + "*")).containsExactlyInAnyOrder(KEY + "replicas", KEY + "runs");
     }
 

@@ -22,6 +22,7 @@ import dev.inlay.spring.internal.BlockingClients;
 import dev.inlay.spring.internal.UsedComponentsLifecycle;
 import dev.inlay.spring.internal.call.BackgroundLifecycle;
 import dev.inlay.spring.internal.call.BackgroundShutdown;
+import dev.inlay.spring.internal.call.ResilienceAdviceInstaller;
 import dev.inlay.spring.internal.contract.ContractLifecycle;
 import dev.inlay.spring.internal.json.ApplicationCodec;
 import dev.inlay.spring.internal.report.DiscardedCallCheck;
@@ -107,6 +108,11 @@ public class InlayAutoConfiguration {
     @Bean
     StoredContext inlayStoredContext(InlayProperties properties, ListableBeanFactory beans) {
         return BackgroundLifecycle.storedContext(properties.background().context(), beans);
+    }
+
+    @Bean
+    static ResilienceAdviceInstaller inlayResilienceAdviceInstaller() {
+        return new ResilienceAdviceInstaller();
     }
 
     @Bean

@@ -32,10 +32,11 @@ final class DeclaredPolicy {
 
     /**
      * @param defaultAttempts for an annotation that sets neither attempts nor a back-off
+     * @param defaultConcurrency for an annotation that sets none; 0 for no limit
      * @throws IllegalArgumentException if a value is invalid; the message says why
      */
-    static JobPolicy of(Annotation annotation, int defaultAttempts, StringValueResolver texts) {
-        return new DeclaredPolicy(annotation, texts).read(defaultAttempts);
+    static JobPolicy of(Annotation annotation, int defaultAttempts, int defaultConcurrency, StringValueResolver texts) {
+        return new DeclaredPolicy(annotation, texts).read(defaultAttempts, defaultConcurrency);
     }
 
     /** Null if the annotation sets none. Fails as {@link #of} does. */
@@ -44,7 +45,7 @@ final class DeclaredPolicy {
         return text.isEmpty() ? null : RetentionRules.Rule.parse("failedRetention", text);
     }
 
-    private JobPolicy read(int defaultAttempts) {
+    private JobPolicy read(int defaultAttempts, int defaultConcurrency) {
         Duration first = duration("backoff");
         Duration max = duration("maxBackoff");
         int attempts = count("attempts");
@@ -59,7 +60,7 @@ final class DeclaredPolicy {
                         .<Class<? extends Throwable>>map(type -> type.asSubclass(Throwable.class))
                         .toList(),
                 duration("timeout"),
-                count("concurrency"),
+                count("concurrency") == 0 ? defaultConcurrency : count("concurrency"),
                 rate.isEmpty() ? null : QueueSettings.of(null, null, rate).interval(),
                 attributes.getInt("priority"),
                 attributes.getType() == Durable.class ? count("concurrencyPerKey") : 0);

@@ -60,10 +60,16 @@ final class DeclaredSchedule {
 
     /** Gives a cron expression Spring's meaning. A schedule with the same due times in Dapr keeps its text, and so its job and Dapr's scheduler. */
     static String withSpringMeaning(String schedule) {
-        return schedule.startsWith("@every")
-                        || CronDifference.of(schedule, ZoneId.systemDefault()) == CronDifference.NONE
+        if (schedule.startsWith("@every")) {
+            return schedule;
+        }
+        // A scheduler keeps the zone of a job's creation. With the zone in the text, another zone of the application is
+        // an edit.
+        ZoneId own = ZoneId.systemDefault();
+        String zoned = schedule.contains("TZ=") || own.normalized().equals(ZoneOffset.UTC)
                 ? schedule
-                : checked(ScheduleSyntax.SPRING + schedule);
+                : "TZ=" + own + " " + schedule;
+        return CronDifference.of(zoned, own) == CronDifference.NONE ? zoned : checked(ScheduleSyntax.SPRING + zoned);
     }
 
     static String resolve(String text, StringValueResolver texts) {

@@ -169,7 +169,7 @@ final class JobRegistration {
                     method.method());
         }
         JobMethod handler = JobMethod.of(method.method());
-        JobPolicy policy = DeclaredPolicy.of(job, 0, expressions);
+        JobPolicy policy = DeclaredPolicy.of(job, 0, 0, expressions);
         if (!method.isHandler()) {
             if (name.endsWith("*")) {
                 throw method.invalid("has a schedule and the pattern '" + name + "' (expected: the name of one job)");
@@ -210,7 +210,9 @@ final class JobRegistration {
 
     static JobPolicy policyOfDurable(AnnotatedJob method, StringValueResolver expressions) {
         int attempts = method.scheduled().isEmpty() ? JobPolicy.DEFAULT_ATTEMPTS : 1;
-        return DeclaredPolicy.of(method.annotation(), attempts, expressions);
+        // Each of several schedules is a job of its own.
+        return DeclaredPolicy.of(
+                method.annotation(), attempts, method.scheduled().size() > 1 ? 1 : 0, expressions);
     }
 
     private JobDefinition ofDurable(MethodName names, AnnotatedJob method) {

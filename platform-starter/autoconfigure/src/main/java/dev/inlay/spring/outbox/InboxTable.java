@@ -2,6 +2,7 @@ package dev.inlay.spring.outbox;
 
 import dev.inlay.annotation.InternalApi;
 import dev.inlay.error.ErrorMessages;
+import dev.inlay.internal.deadletter.DeadLetterMetadata;
 import dev.inlay.internal.format.NewerFormatException;
 import dev.inlay.internal.sql.SqlProduct;
 import dev.inlay.internal.text.Sha256;
@@ -11,6 +12,8 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.springframework.util.StringUtils;
@@ -64,7 +67,7 @@ public final class InboxTable implements DatabaseService {
     static Mono<Boolean> add(CloudEvent<?> event, List<InboxTable> tables) {
         String id = event.source() + "/" + event.id();
         return StringUtils.hasLength(event.id())
-                ? add(id, tables)
+                ? ofTransaction(id, tables).flatMap(table -> table.add(id, topicOf(event)))
                 : ofTransaction(id, tables).map(table -> {
                     if (!table.hasWarned.getAndSet(true)) {
                         LOG.warn(
@@ -72,6 +75,35 @@ public final class InboxTable implements DatabaseService {
                     }
                     return true;
                 });
+    }
+
+    private static String topicOf(CloudEvent<?> event) {
+        return Stream.of("pubsubname", "topic", DeadLetterMetadata.TOPIC_ATTRIBUTE)
+                .map(attribute -> String.valueOf(event.extensions().get(attribute)))
+                .collect(Collectors.joining("\n"));
+    }
+
+    /**
+     * An event has a row for its id and one for each of its topics. A row for the id alone is from a release that did not record topics,
+     * or from {@link #add(String, List)}, and counts for every topic.
+     */
+    private Mono<Boolean> add(String id, String topic) {
+        String prefix = "inlay:topic:" + Sha256.hex(id);
+        String ofTopic = prefix + Sha256.hex(topic).substring(0, 16);
+        return add(id).flatMap(isNew -> isNew ? Mono.just(true) : hasTopics(prefix))
+                .flatMap(mayBeNew -> mayBeNew ? insert(ofTopic) : Mono.just(false));
+    }
+
+    private Mono<Boolean> hasTopics(String prefix) {
+        return database.product()
+                .flatMap(product -> CallerTransaction.query(
+                                database,
+                                "SELECT id FROM " + name + " WHERE app = :app AND id > :low AND id < :high"
+                                        // The snapshot may lack the row.
+                                        + (SqlProduct.MYSQL.hasName(product) ? " LOCK IN SHARE MODE" : ""),
+                                Map.of("app", app, "low", prefix, "high", prefix + "g"),
+                                row -> row.text("id"))
+                        .map(ids -> !ids.isEmpty()));
     }
 
     private static Mono<InboxTable> ofTransaction(String id, List<InboxTable> tables) {

@@ -40,7 +40,7 @@ public final class ReactiveInbox {
      * Records an event in the current transaction, and tells whether the event is new. If another transaction is
      * recording the same event, the call waits until that transaction has ended.
      *
-     * @param event the event, which is identified by its source and its id
+     * @param event the event, which is identified by its source, its id and its topic
      * @return {@code true} if no committed transaction has recorded the event, and always {@code true} for an event
      *     without an id
      * @throws IllegalStateException if there is no transaction

@@ -10,7 +10,6 @@ import dev.inlay.message.InvokeResponse;
 import dev.inlay.message.MessageBody;
 import dev.inlay.message.MessageHeaders;
 import dev.inlay.pubsub.CloudEvent;
-import dev.inlay.pubsub.DropEventException;
 import dev.inlay.pubsub.EventHandler;
 import dev.inlay.pubsub.Topic;
 import dev.inlay.pubsub.internal.SubscriberResponses;
@@ -48,11 +47,8 @@ record EventEndpoint(String path, @Nullable EndpointBody body, Type dataType) {
     private static final Set<String> ENTITIES =
             Set.of("org.springframework.http.HttpEntity", "org.springframework.http.RequestEntity");
 
-    /** The web framework cannot read the data, or finds them invalid. */
-    private static final Set<Integer> UNREADABLE_STATUSES = Set.of(400, 415);
-
-    /** With this status, an application of Dapr drops an event. */
-    private static final int NOT_FOUND = 404;
+    /** The web framework cannot read the data or finds them invalid, or the application asks for no retry, as one of Dapr does with 404. */
+    private static final Set<Integer> FINAL_STATUSES = Set.of(400, 404, 415);
 
     private static final Set<Integer> SECURITY_STATUSES = Set.of(401, 403);
 
@@ -194,10 +190,9 @@ record EventEndpoint(String path, @Nullable EndpointBody body, Type dataType) {
         response.body().release();
         String message = path + " responded with status " + response.status()
                 + (SECURITY_STATUSES.contains(response.status()) ? SECURITY_CURE : "");
-        if (UNREADABLE_STATUSES.contains(response.status())) {
-            return Mono.error(new UndeliverableException(message));
-        }
         return Mono.error(
-                response.status() == NOT_FOUND ? new DropEventException(message) : new IllegalStateException(message));
+                FINAL_STATUSES.contains(response.status())
+                        ? new UndeliverableException(message)
+                        : new IllegalStateException(message));
     }
 }

@@ -38,6 +38,7 @@ public final class TopicMethods implements MethodKind<Topic> {
 
     private final StringValueResolver texts;
     private final String basePath;
+    private final BeanFactory beans;
     private final ObjectProvider<AppChannel> application;
 
     private final ListenerSettings listeners;
@@ -66,6 +67,7 @@ public final class TopicMethods implements MethodKind<Topic> {
             BeanFactory beans) {
         this.listeners = new ListenerSettings(environment);
         this.validation = new EventValidation(beans);
+        this.beans = beans;
         this.texts = texts;
         this.basePath = basePath;
         this.application = application;
@@ -122,6 +124,13 @@ public final class TopicMethods implements MethodKind<Topic> {
                     Topic.class,
                     "is an endpoint and has maxEvents = " + topic.maxEvents()
                             + " (expected: 1, or a method without @PostMapping)");
+        }
+        if (endpoint != null && ApiVersionCheck.requiresVersion(beans)) {
+            throw new InvalidMethodException(
+                    method,
+                    Topic.class,
+                    "is an endpoint, but Spring's API versioning requires a version, which an event does not have (cure: remove"
+                            + " @PostMapping and @RequestBody from the method, or set a default version)");
         }
         String path = endpoint == null ? method.signature() : endpoint.path();
         Subscriber added =

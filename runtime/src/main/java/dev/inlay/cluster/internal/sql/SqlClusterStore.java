@@ -34,6 +34,7 @@ public final class SqlClusterStore implements ClusterStore {
 
     private final SqlServer server;
     private final Database database;
+    private final Database impatient;
     private final Database renewals;
     private final Database calls;
     private final MemberStatements statements;
@@ -45,6 +46,7 @@ public final class SqlClusterStore implements ClusterStore {
     /**
      * @param database its sessions must end when they are idle in a transaction. Otherwise an instance that is paused or cut off would keep
      *     its rows locked, and with them those who take over its work
+     * @param impatient the same with a short lock timeout
      * @param renewals one more connection for leases and the member list, which so never wait behind other work. A member does one of
      *     these operations at a time. This store closes it
      * @param calls one more for the mailbox, which is opened at its first use. This store closes it
@@ -52,12 +54,14 @@ public final class SqlClusterStore implements ClusterStore {
     public SqlClusterStore(
             SqlServer server,
             Database database,
+            Database impatient,
             Database renewals,
             Database calls,
             MemberStatements statements,
             TimeSource time) {
         this.server = server;
         this.database = database;
+        this.impatient = impatient;
         this.renewals = renewals;
         this.calls = calls;
         this.statements = statements;
@@ -115,8 +119,8 @@ public final class SqlClusterStore implements ClusterStore {
     @Override
     public Mono<Snapshot> list() {
         record Line(long version, Optional<Row> member) {}
-        return abortedOnCancel(renewals.read(
-                        session -> session.query(sql(LIST), row -> new Line(row.require(0, Long.class), member(row)))))
+        return abortedOnCancel(renewals.read(session ->
+                        session.query(sql(LIST), row -> new Line(row.require(0, Long.class), member(row)))))
                 .map(lines -> new Snapshot(
                         lines.get(0).version(),
                         lines.stream().flatMap(line -> line.member().stream()).toList()));
@@ -154,6 +158,7 @@ public final class SqlClusterStore implements ClusterStore {
     public JobStore jobs(String namespace, String appId) {
         SqlJobStore store = new SqlJobStore(
                 JobScope.ofApplication(statements.product(), statements.prefix(), namespace, appId, hasUnicode),
+                impatient,
                 database,
                 renewals);
         stores.add(store);

@@ -83,7 +83,7 @@ public record JobCreation(JobStore store, TriggerLoop triggers, JobTimes times, 
                 ThreadLocalRandom.current().nextLong(),
                 JobKeys.target(request.getMetadata()),
                 first.progress(),
-                definition,
+                times.withZone(definition),
                 job.getData().getSerializedSize());
     }
 

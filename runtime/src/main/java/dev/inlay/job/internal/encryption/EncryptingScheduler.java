@@ -1,7 +1,6 @@
 package dev.inlay.job.internal.encryption;
 
 import dev.inlay.error.ErrorMessages;
-import dev.inlay.internal.encryption.Ciphertext;
 import dev.inlay.internal.encryption.KeySource;
 import dev.inlay.internal.encryption.Keyring;
 import dev.inlay.internal.encryption.UndecryptableException;
@@ -43,16 +42,6 @@ public final class EncryptingScheduler implements JobScheduler {
     public EncryptingScheduler(JobScheduler delegate, KeySource keys) {
         this.delegate = delegate;
         this.keys = keys;
-    }
-
-    /** @throws JobSchedulerException for data that could not be told from encrypted ones */
-    public static void checkData(Job job) {
-        if (Ciphertext.withFingerprint(job.data().value()) != null) {
-            throw new JobSchedulerException(
-                    JobSchedulerException.Reason.INVALID,
-                    "the data of the job have the form of Inlay's encrypted values (cure: send them as a JSON string)",
-                    null);
-        }
     }
 
     private <T> Mono<T> withCipher(Function<JobCipher, Mono<T>> work) {

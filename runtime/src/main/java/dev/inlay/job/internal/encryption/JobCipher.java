@@ -14,6 +14,7 @@ import dev.inlay.job.internal.trigger.TaskNames;
 import dev.inlay.scheduler.FailedTrigger;
 import dev.inlay.scheduler.Job;
 import dev.inlay.scheduler.JobData;
+import dev.inlay.scheduler.JobSchedulerException;
 import java.nio.charset.StandardCharsets;
 import java.util.HashMap;
 import java.util.Map;
@@ -30,11 +31,17 @@ record JobCipher(Keyring keys) {
 
     private static final Pattern ENCRYPTED_STRING = Pattern.compile("(?<!\\\\)\"(" + Ciphertext.PATTERN + ")\"");
 
+    /** @throws JobSchedulerException for plain data that could not be told from encrypted ones */
     Job encrypt(Job job) {
         String name = job.key().name();
         byte[] value = job.data().value();
         if (!keys.encrypts() || DeclaredJobs.isInternal(name)) {
-            EncryptingScheduler.checkData(job);
+            if (Ciphertext.withFingerprint(value) != null) {
+                throw new JobSchedulerException(
+                        JobSchedulerException.Reason.INVALID,
+                        "the data of the job have the form of Inlay's encrypted values (cure: send them as a JSON string)",
+                        null);
+            }
             return job;
         }
         // The scheduler compares the arguments of a task with those of its duplicate.

@@ -43,6 +43,7 @@ public final class ActiveRun implements JobContext {
     private final TimeSource time;
     private final Instant arrived;
     private final RunLog log = new RunLog();
+    private final Successors successors = new Successors();
     private final String id =
             HexFormat.of().toHexDigits(ThreadLocalRandom.current().nextLong());
 
@@ -86,10 +87,9 @@ public final class ActiveRun implements JobContext {
         return run == null ? TriggerClaim.PERMANENT : run.claim;
     }
 
-    /** That of the job which this thread runs; null if there is none. */
-    static @Nullable String currentName() {
-        ActiveRun run = CURRENT.get();
-        return run == null ? null : run.name();
+    /** Null unless this thread runs a job. */
+    static @Nullable ActiveRun ofThread() {
+        return CURRENT.get();
     }
 
     /** Makes this the {@linkplain #current current} run of the thread. */
@@ -184,6 +184,16 @@ public final class ActiveRun implements JobContext {
         return claim.isCompleted();
     }
 
+    /** Whether the method has a transaction, or had one that has completed its job. */
+    boolean hasTransaction() {
+        SupervisedRun run = supervised;
+        return isCommitted() || (run != null && !run.transactions().isEmpty());
+    }
+
+    Successors successors() {
+        return successors;
+    }
+
     boolean hasWaitedSince(Instant limit) {
         return !isDecided.get() && arrived.isBefore(limit);
     }
@@ -234,6 +244,9 @@ public final class ActiveRun implements JobContext {
             if (attempt == null && aborted.isShutdown()) {
                 // Dapr's scheduler would count any result as an attempt. It repeats the job when the stream has ended.
                 return Mono.never();
+            }
+            if (aborted.isShutdown() && wasCutOff() && canBeFollowed()) {
+                return Mono.error(new OutcomeException(Outcome.returned(new Outcome.FailedTask(job.stored(), false))));
             }
             // After a failure of its own, the job gets a delay, because this instance may still be claiming.
             return Mono.error(wasCutOff() ? new OutcomeException(Outcome.RETURNED) : new UndeliveredException(aborted));

@@ -1,29 +1,53 @@
 package dev.inlay.job.internal.run;
 
+import dev.inlay.internal.call.RunAbortedException;
 import dev.inlay.job.OnDuplicate;
 import dev.inlay.job.internal.trigger.TaskNames;
+import dev.inlay.scheduler.Job;
+import org.jspecify.annotations.Nullable;
 import reactor.core.publisher.Mono;
 import reactor.util.context.ContextView;
 
 /** Recognizes a running task that enqueues a task with its own key, which must not be dropped as a duplicate. */
 public final class OwnKeys {
 
-    /** In the Reactor context of a method, which may have left its thread. */
-    private record Running(String name) {}
-
     private OwnKeys() {}
 
+    /** Stores the successor after the method, unless the run is to be repeated or was cancelled. */
     static Mono<Void> during(ActiveRun run, Mono<Void> call) {
-        return TaskNames.hasKey(run.name())
-                ? call.contextWrite(context -> context.put(Running.class, new Running(run.name())))
-                : call;
+        if (!TaskNames.hasKey(run.name())) {
+            return call;
+        }
+        Mono<Void> successor = Mono.defer(() -> {
+            Mono<Void> write = run.successors().end();
+            return run.isCancelledByUser() ? Mono.empty() : write;
+        });
+        // In the context, because a method may have left its thread.
+        return call.contextWrite(context -> context.put(ActiveRun.class, run))
+                .onErrorResume(
+                        error -> !(error instanceof RunAbortedException),
+                        error -> successor.onErrorComplete().then(Mono.error(error)))
+                .then(successor);
+    }
+
+    private static @Nullable ActiveRun runOf(String task, ContextView caller) {
+        ActiveRun run = caller.getOrDefault(ActiveRun.class, ActiveRun.ofThread());
+        return run != null && run.name().equals(task) ? run : null;
     }
 
     /** For a task with a key whose caller has made no choice. Only on the thread of that caller. */
     public static OnDuplicate choiceFor(String task, ContextView caller) {
-        Running running = caller.getOrDefault(Running.class, null);
-        return task.equals(running == null ? ActiveRun.currentName() : running.name())
-                ? OnDuplicate.RUN_AGAIN
-                : OnDuplicate.DROP;
+        return runOf(task, caller) == null ? OnDuplicate.DROP : OnDuplicate.RUN_AGAIN;
+    }
+
+    /** Returns whether the write is left to the end of the caller's run; see {@link Successors}. Only on the thread of that caller. */
+    public static boolean holdBack(Job task, ContextView caller, Mono<?> write) {
+        OnDuplicate choice = TaskData.onDuplicateOf(task.data().type());
+        ActiveRun run = choice == OnDuplicate.DROP ? null : runOf(task.key().name(), caller);
+        // A transaction that completes the task must not commit before the successor is stored.
+        return run != null
+                && run.canBeFollowed()
+                && !run.hasTransaction()
+                && run.successors().holdBack(choice, write);
     }
 }

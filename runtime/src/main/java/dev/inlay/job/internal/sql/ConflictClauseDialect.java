@@ -27,12 +27,14 @@ final class ConflictClauseDialect implements JobDialect {
     private static final String WRITABLE_SERVER =
             PostgresProbes.SERVER_RUN + " where (" + PostgresProbes.IS_WRITABLE + ")";
 
+    /** The conflict clause alone would wait for the transaction of the task that has the key. */
     private static final String PROMOTE = """
             with batch as materialized (select * from %1$s where queue = ? and due_at >= ? order by due_at limit %3$s for update skip locked),
             promoted as (
               insert into %1$s (%2$s)
               select left(job_key, -%4$s), generation, triggered, failures, ?, tick_at, tick_at, created_at, definition, data
-              from batch order by 1, created_at on conflict (job_key) do nothing)
+              from batch where not exists (select 1 from %1$s holder where holder.job_key = left(batch.job_key, -%4$s))
+              order by 1, created_at on conflict (job_key) do nothing)
             delete from %1$s where job_key = any(array(select job_key from batch))""";
 
     private static final String TASKS = """

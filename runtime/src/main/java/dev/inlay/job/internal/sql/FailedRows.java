@@ -18,7 +18,7 @@ record FailedRows(JobRows rows) {
      * is retried. The data stay in the database. Returns false if the trigger is not in the queue.
      */
     boolean keep(Session session, Trigger trigger, String queue, Instant failed, String report) throws SQLException {
-        for (long number = trigger.generation(); ; number++) {
+        for (long number = FailedJobs.firstNumber(trigger); ; number++) {
             boolean isCopied = copy(session, trigger, number, queue, failed, report);
             if (isCopied || !isClaimed(session, trigger, queue)) {
                 return isCopied;

@@ -32,6 +32,7 @@ import reactor.core.scheduler.Schedulers;
  *       faulty one fails, with {@link StoreException}.
  *   <li>Equal statements are sent together. Other operations run before or after them, so operations that wait at the same time have no
  *       order.
+ *   <li>An operation that meets a long lock, as that of a frozen replica, waits on another connection and delays no other operation.
  * </ul>
  */
 public final class JobWriter {
@@ -45,6 +46,7 @@ public final class JobWriter {
     private static final int OPERATION_BYTES = 512;
 
     private final Database database;
+    private final @Nullable JobWriter patient;
     private final Batcher<Operation<?>> batcher;
 
     /** One thread, so that the results of a commit cannot overtake those of the one before. */
@@ -84,6 +86,12 @@ public final class JobWriter {
     }
 
     public JobWriter(Database database) {
+        this(database, null);
+    }
+
+    /** @param patient gets the operations that have exceeded the lock timeout of the database */
+    JobWriter(Database database, @Nullable JobWriter patient) {
+        this.patient = patient;
         this.database = database;
         this.batcher = Batcher.<Operation<?>>builder("the connection", operation -> operation.bytes, this::write)
                 .batchCount(MAX_BATCH)
@@ -117,7 +125,27 @@ public final class JobWriter {
         return batcher.close();
     }
 
+    /** As {@link #transaction}, but with other work instead of a wait for a long lock. */
+    <T> Mono<T> transactionOr(Work<T> work, Work<T> ifLocked) {
+        return Mono.defer(() -> submit(new Several<>(work, false)))
+                .onErrorResume(JobWriter::isLockTimeout, _ -> transaction(ifLocked));
+    }
+
     private <T> Mono<T> add(Operation<T> operation) {
+        JobWriter other = patient;
+        return other == null
+                ? submit(operation)
+                : submit(operation).onErrorResume(JobWriter::isLockTimeout, _ -> other.submit(operation));
+    }
+
+    /** By the codes of PostgreSQL and of MySQL. */
+    private static boolean isLockTimeout(@Nullable Throwable error) {
+        return error instanceof SQLException failure
+                ? "55P03".equals(failure.getSQLState()) || failure.getErrorCode() == 1205
+                : error != null && isLockTimeout(error.getCause());
+    }
+
+    private <T> Mono<T> submit(Operation<T> operation) {
         return batcher.add(operation)
                 .onErrorMap(error -> error instanceof StoreException ? error : new StoreException(error, false))
                 .then(Mono.defer(() -> Mono.justOrEmpty(operation.result)));

@@ -219,7 +219,12 @@ record MySqlJobDialect(JobScope scope) implements JobDialect {
         session.update(
                 insertIgnore() + " select left(job_key, length(job_key) - " + StagedTasks.SUFFIX_LENGTH
                         + "), generation, triggered, failures, ?, tick_at, tick_at, created_at, definition, data from "
-                        + byKey() + " where job_key in " + MySqlKeys.markers(keys.size()) + " order by created_at",
+                        + scope.jobs() + " staged force index (primary) where job_key in "
+                        + MySqlKeys.markers(keys.size())
+                        // The insert alone would wait for the transaction of the task that has the key.
+                        + " and not exists (select 1 from " + scope.jobs() + " holder where holder.job_key ="
+                        + " left(staged.job_key, length(staged.job_key) - " + StagedTasks.SUFFIX_LENGTH
+                        + ")) order by created_at",
                 Stream.concat(Stream.of(promotion.newQueue()), keys.stream()).toArray());
         return jobsWhere("").deleteAmong(session, keys);
     }

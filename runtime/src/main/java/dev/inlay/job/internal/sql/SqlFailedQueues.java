@@ -34,23 +34,12 @@ record SqlFailedQueues(JobScope scope, JobDialect dialect, JobWriter writes, Sql
     }
 
     @Override
-    public Mono<List<Kept>> oldest(String queue, Instant until, int limit) {
-        String sql = "select job_key, " + JobRows.BYTES + " as bytes from " + dialect.byQueue()
-                + " where queue = ? and due_at <= ? order by due_at limit ?";
+    public Mono<List<String>> oldest(String queue, Instant until, int limit) {
+        String sql =
+                "select job_key from " + dialect.byQueue() + " where queue = ? and due_at <= ? order by due_at limit ?";
         return listing.reads()
                 .read(session -> session.query(
-                        sql,
-                        row -> new Kept(scope.key(row, "job_key"), row.require("bytes", Long.class)),
-                        scope.stored(queue),
-                        Micros.of(until),
-                        limit));
-    }
-
-    @Override
-    public Mono<Long> bytes(String queue) {
-        String sql = "select coalesce(sum(" + JobRows.BYTES + "), 0) from " + dialect.byQueue() + " where queue = ?";
-        return listing.reads()
-                .read(session -> session.queryFirst(sql, row -> row.require(0, Long.class), scope.stored(queue)));
+                        sql, row -> scope.key(row, "job_key"), scope.stored(queue), Micros.of(until), limit));
     }
 
     @Override

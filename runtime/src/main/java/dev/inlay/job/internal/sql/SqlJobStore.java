@@ -45,6 +45,7 @@ public class SqlJobStore implements JobStore {
     private final Database database;
     private final Database renewals;
     private final JobWriter writes;
+    private final @Nullable JobWriter patient;
 
     /** Only inserts rows, so that a caller need not wait for the claims and results of other jobs. */
     private final JobWriter newJobs;
@@ -76,20 +77,28 @@ public class SqlJobStore implements JobStore {
      * Creates a store that holds at most two connections of the database at a time, one more to insert jobs, and one for searches. The
      * caller closes the pools.
      *
+     * @param database has a short lock timeout, because the transactions of the application lock jobs, too
+     * @param patient the same pool without that timeout
      * @param renewals another pool to the same server, which gets only short statements. If it is the same database, as it must be for
      *     SQLite, renewals share the transactions of the other writes
      */
-    public SqlJobStore(JobScope scope, Database database, Database renewals) {
-        this(scope, database, renewals, false);
+    public SqlJobStore(JobScope scope, Database database, Database patient, Database renewals) {
+        this(scope, database, new JobWriter(patient), renewals, false);
     }
 
     /** @param loadsApart whether the data of triggers get a third connection, so that they do not wait for other reads */
     protected SqlJobStore(JobScope scope, Database database, Database renewals, boolean loadsApart) {
+        this(scope, database, null, renewals, loadsApart);
+    }
+
+    private SqlJobStore(
+            JobScope scope, Database database, @Nullable JobWriter patient, Database renewals, boolean loadsApart) {
+        this.patient = patient;
         this.scope = scope;
         this.database = database;
         this.renewals = renewals;
-        this.writes = new JobWriter(database);
-        this.newJobs = scope.isShared() ? new JobWriter(database) : writes;
+        this.writes = new JobWriter(database, patient);
+        this.newJobs = scope.isShared() ? new JobWriter(database, patient) : writes;
         this.reads = new JobReader(database);
         this.loads = loadsApart ? new JobReader(database) : reads;
         this.jobs = new JobStatements(scope);
@@ -218,7 +227,8 @@ public class SqlJobStore implements JobStore {
         } else if (scope.isShared() && isDue && JobKeys.isMethodTarget(first.target())) {
             // A job that is due at once seldom replaces another one.
             changed = newJobs.update(jobs.createWithoutWaiting(first, queue, data), bytes)
-                    .flatMap(inserted -> inserted > 0 ? Mono.just(inserted) : writes.update(create, bytes));
+                    .flatMap(inserted ->
+                            inserted > 0 || !overwrite ? Mono.just(inserted) : writes.update(create, bytes));
         } else {
             changed = writes.update(create, bytes);
         }
@@ -396,10 +406,11 @@ public class SqlJobStore implements JobStore {
     /** Rejects further reads and writes, and completes after those that are waiting. */
     public Mono<Void> drain() {
         return Mono.when(
-                writes.close(),
-                newJobs.close(),
-                reads.close(),
-                loads.close(),
-                listing.reads().close());
+                        writes.close(),
+                        newJobs.close(),
+                        reads.close(),
+                        loads.close(),
+                        listing.reads().close())
+                .then(Mono.justOrEmpty(patient).flatMap(JobWriter::close));
     }
 }

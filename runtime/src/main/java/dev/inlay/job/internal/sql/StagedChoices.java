@@ -19,6 +19,7 @@ import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.BinaryOperator;
 import java.util.stream.Collectors;
@@ -39,15 +40,16 @@ final class StagedChoices {
     private final JobScope scope;
     private final JobRows rows;
     private final String select;
-    private final String lock;
+    private final String holders;
     private final String delete;
     private final String rename;
 
     /**
      * @param hasMore whether the batch was full
      * @param grown the earliest due time that each queue has got
+     * @param waiting how many tasks stay staged, because the row with their key is locked
      */
-    record Batch(boolean hasMore, Map<String, Instant> grown) {}
+    record Batch(boolean hasMore, Map<String, Instant> grown, int waiting) {}
 
     /** The row that has a key. */
     private record Holder(long created, boolean isClaimed) {}
@@ -57,9 +59,10 @@ final class StagedChoices {
         this.rows = new JobRows(scope);
         JobDialect dialect = rows.dialect();
         this.select = "select " + JobRows.TRIGGER + " from " + dialect.byQueue()
-                + " where queue = ? and due_at >= ? order by due_at limit " + BATCH + " for update skip locked";
-        this.lock = "select job_key, created_at, queue from " + dialect.byKey() + " where job_key in (?"
-                + ", ?".repeat(BATCH - 1) + ") order by job_key for update";
+                + " where queue = ? and due_at >= ? order by due_at limit " + BATCH
+                + " offset ? for update skip locked";
+        this.holders = "select job_key, created_at, queue from " + dialect.byKey() + " where job_key in (?"
+                + ", ?".repeat(BATCH - 1) + ") order by job_key";
         this.delete = "delete from " + scope.jobs() + " where job_key = ?";
         this.rename = "update " + scope.jobs() + " set job_key = ?, queue = ?, due_at = tick_at where job_key = ?";
     }
@@ -76,13 +79,22 @@ final class StagedChoices {
                 .orElse(null);
     }
 
-    /** @param from the earliest time of creation */
-    Batch promote(Session session, OnDuplicate choice, long from) throws SQLException {
-        List<Trigger> staged = session.query(select, rows::trigger, scope.stored(queueOf(choice)), from);
-        if (staged.isEmpty()) {
-            return new Batch(false, Map.of());
+    /**
+     * @param from the earliest time of creation
+     * @param offset how many tasks have stayed in the earlier batches
+     * @param waits whether to wait for a locked row
+     */
+    Batch promote(Session session, OnDuplicate choice, long from, int offset, boolean waits) throws SQLException {
+        List<Trigger> found = session.query(select, rows::trigger, scope.stored(queueOf(choice)), from, offset);
+        if (found.isEmpty()) {
+            return new Batch(false, Map.of(), 0);
         }
-        Map<String, Holder> stored = lockHolders(session, staged);
+        Map<String, Holder> stored = holders(session, found, waits ? " for update" : " for update skip locked");
+        Set<String> visible = (waits ? stored : holders(session, found, "")).keySet();
+        List<Trigger> staged = found.stream()
+                .filter(task -> stored.containsKey(StagedTasks.finalKeyOf(task))
+                        || !visible.contains(StagedTasks.finalKeyOf(task)))
+                .toList();
         Map<String, Holder> holders = new HashMap<>(stored);
         Map<String, Trigger> winners = new TreeMap<>();
         for (Trigger task : staged) {
@@ -100,7 +112,7 @@ final class StagedChoices {
         List<@Nullable Object[]> deletions = new ArrayList<>();
         Stream.concat(dropped, replaced).forEach(key -> deletions.add(new Object[] {scope.stored(key)}));
         executeAll(session, delete, deletions);
-        return new Batch(staged.size() == BATCH, rename(session, winners));
+        return new Batch(found.size() == BATCH, rename(session, winners), found.size() - staged.size());
     }
 
     /**
@@ -132,10 +144,10 @@ final class StagedChoices {
     }
 
     /** The statement is always the same, so that it is only compiled once. */
-    private Map<String, Holder> lockHolders(Session session, List<Trigger> staged) throws SQLException {
+    private Map<String, Holder> holders(Session session, List<Trigger> staged, String lock) throws SQLException {
         Object[] keys = new Object[BATCH];
         Arrays.setAll(keys, i -> scope.stored(StagedTasks.finalKeyOf(staged.get(Math.min(i, staged.size() - 1)))));
-        return session.query(lock, row -> Map.entry(scope.key(row, "job_key"), holder(row)), keys).stream()
+        return session.query(holders + lock, row -> Map.entry(scope.key(row, "job_key"), holder(row)), keys).stream()
                 .collect(Collectors.toMap(Map.Entry::getKey, Map.Entry::getValue));
     }
 

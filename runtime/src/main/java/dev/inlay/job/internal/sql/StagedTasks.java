@@ -1,6 +1,7 @@
 package dev.inlay.job.internal.sql;
 
 import dev.inlay.error.ErrorMessages;
+import dev.inlay.internal.sql.Work;
 import dev.inlay.job.OnDuplicate;
 import dev.inlay.job.internal.trigger.Micros;
 import dev.inlay.job.internal.trigger.TaskNames;
@@ -82,6 +83,9 @@ final class StagedTasks {
         private volatile long created = Long.MAX_VALUE;
         private volatile long floor = QueueFloors.NONE;
 
+        /** The tasks that are left to a later poll. Batches do not overlap. */
+        private int skipped;
+
         Promotion(String staged, BiConsumer<String, Instant> grown) {
             this.staged = staged;
             OnDuplicate choice = StagedChoices.choiceOf(staged);
@@ -114,8 +118,21 @@ final class StagedTasks {
         }
 
         private Mono<Boolean> decide(OnDuplicate choice, BiConsumer<String, Instant> grown) {
-            return writes.transaction(session -> choices.promote(session, choice, Math.max(begin(), created)))
-                    .doOnNext(batch -> batch.grown().forEach(grown))
+            Work<StagedChoices.Batch> withoutWaiting =
+                    session -> choices.promote(session, choice, Math.max(begin(), created), skipped, false);
+            // A poll would meet the same lock each second.
+            return writes.transactionOr(
+                            session -> choices.promote(
+                                    session,
+                                    choice,
+                                    Math.max(begin(), created),
+                                    skipped,
+                                    created != QueueFloors.NONE && skipped == 0),
+                            withoutWaiting)
+                    .doOnNext(batch -> {
+                        skipped += batch.waiting();
+                        batch.grown().forEach(grown);
+                    })
                     .map(StagedChoices.Batch::hasMore);
         }
     }

@@ -10,11 +10,13 @@ import dev.inlay.protocol.internal.scheduler.NamedJob;
 import dev.inlay.scheduler.FailedTrigger;
 import dev.inlay.scheduler.JobKey;
 import dev.inlay.scheduler.JobTarget;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.HexFormat;
 import java.util.Objects;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
 import reactor.core.publisher.Flux;
 import reactor.core.publisher.Mono;
 
@@ -23,8 +25,8 @@ import reactor.core.publisher.Mono;
  * where it is ordered by the time of the failure. It has the trigger's data, creation and due time, a new generation, no triggers, and one more
  * failure.
  *
- * <p>Its id is the {@linkplain TaskNames#tagOf tag of its name} and a half of the trigger's generation, so that it replaces an earlier failure of the
- * same registration. While that one is being retried, or if another registration has the id, the next number is taken. A retry that fails again keeps
+ * <p>Its id is the {@linkplain TaskNames#tagOf tag of its name} and a half of its {@linkplain #firstNumber number}, so that it replaces an earlier failure of the
+ * same registration and hour. While that one is being retried, or if another registration has the id, the next number is taken. A retry that fails again keeps
  * its key.
  */
 public final class FailedJobs {
@@ -38,6 +40,25 @@ public final class FailedJobs {
     public static String prefixOf(NamedJob job) {
         return JobKeys.failedOf(
                 job.getMetadata().getNamespace(), job.getMetadata().getAppId());
+    }
+
+    /**
+     * What the due time of a repeating job adds to the number of its failed trigger. A daily job keeps the failure of each day, and one that is
+     * due each second does not fill the store. The numbers between those of two hours are for retries that are pending.
+     */
+    public static long offsetOf(@Nullable String schedule, Instant created, Instant due) {
+        return schedule == null || schedule.isEmpty()
+                ? 0
+                : 64 * Duration.between(created, due).toHours();
+    }
+
+    /** The first number to try for the {@link #key}. */
+    public static long firstNumber(Trigger trigger) {
+        return trigger.generation()
+                + offsetOf(
+                        trigger.job().getJob().getSchedule(),
+                        trigger.progress().created(),
+                        trigger.progress().due());
     }
 
     /** The key under which a trigger is kept. */

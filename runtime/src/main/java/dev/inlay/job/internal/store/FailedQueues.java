@@ -7,9 +7,6 @@ import reactor.core.publisher.Mono;
 /** What a shared store does for {@link QueuedFailedTriggers}. A change has no effect, and returns false, unless the trigger is in the queue. */
 public interface FailedQueues {
 
-    /** A failed trigger, with what it counts for in {@link #bytes}. */
-    record Kept(String key, long bytes) {}
-
     /** Some failed triggers of a prefix that an earlier release has put into {@link QueueNames#FORMER_FAILED}. */
     Mono<List<JobListing.Listed>> former(String prefix, int limit);
 
@@ -17,9 +14,7 @@ public interface FailedQueues {
     Mono<Boolean> adopt(JobListing.Listed former, String queue);
 
     /** Those that have failed up to a time, the oldest first. */
-    Mono<List<Kept>> oldest(String queue, Instant until, int limit);
-
-    Mono<Long> bytes(String queue);
+    Mono<List<String>> oldest(String queue, Instant until, int limit);
 
     /** Schedules a trigger for now, with no failures. */
     Mono<Boolean> retry(String queue, String key, Instant now);

@@ -1,10 +1,8 @@
 package dev.inlay.job.internal.store;
 
 import dev.inlay.error.ErrorMessages;
-import dev.inlay.internal.schedule.Retention;
 import dev.inlay.internal.schedule.TriggerLog;
 import dev.inlay.internal.schedule.TriggerRule;
-import dev.inlay.job.internal.trigger.JobKeys;
 import dev.inlay.job.internal.trigger.Trigger;
 import dev.inlay.scheduler.FailedTrigger;
 import dev.inlay.scheduler.FailedTriggers;
@@ -86,27 +84,25 @@ public final class QueuedFailedTriggers implements FailedTriggerStore {
         Duration maxAge = each.rule().maxAge();
         return maxAge == null
                 ? Mono.empty()
-                : discardOldest(each.queue(), now.minus(maxAge), ALL, Long.MAX_VALUE)
-                        .doOnNext(TriggerLog::discarded);
+                : discardOldest(each.queue(), now.minus(maxAge)).doOnNext(TriggerLog::discarded);
     }
 
-    private Mono<Integer> discardOldest(String queue, Instant until, long count, long bytes) {
-        return changeOldest(queue, until, count, bytes, key -> store.discard(queue, key, until));
+    private Mono<Integer> discardOldest(String queue, Instant until) {
+        return changeOldest(queue, until, ALL, key -> store.discard(queue, key, until));
     }
 
-    /** Changes triggers, which thereby leave their queue, until it has taken so many or so many bytes. Returns how many it has changed. */
+    /** Changes triggers, which thereby leave their queue, until it has taken so many. Returns how many it has changed. */
     private Mono<Integer> changeOldest(
-            String queue, Instant until, long count, long bytes, Function<String, Mono<Boolean>> change) {
+            String queue, Instant until, long count, Function<String, Mono<Boolean>> change) {
         return Mono.defer(() -> {
             AtomicLong countLeft = new AtomicLong(count);
-            AtomicLong bytesLeft = new AtomicLong(bytes);
             AtomicBoolean hasMore = new AtomicBoolean();
             return store.oldest(queue, until, PAGE)
                     .doOnNext(page -> hasMore.set(page.size() == PAGE))
                     .flatMapIterable(page -> page)
-                    .takeWhile(kept -> countLeft.getAndDecrement() > 0 && bytesLeft.getAndAdd(-kept.bytes()) > 0)
-                    .flatMap(kept -> change.apply(kept.key()), PAGE)
-                    .repeat(() -> hasMore.get() && countLeft.get() > 0 && bytesLeft.get() > 0)
+                    .takeWhile(_ -> countLeft.getAndDecrement() > 0)
+                    .flatMap(change, PAGE)
+                    .repeat(() -> hasMore.get() && countLeft.get() > 0)
                     .reduce(0, (sum, isChanged) -> isChanged ? sum + 1 : sum);
         });
     }
@@ -151,8 +147,7 @@ public final class QueuedFailedTriggers implements FailedTriggerStore {
         if (id == null) {
             // The number is fixed first, because retries that fail at once return to the queue.
             return queues.concatMap(queue -> listing.count(queue, ALL)
-                            .flatMap(count -> changeOldest(
-                                    queue, ANY_TIME, count, Long.MAX_VALUE, key -> change.apply(queue, key))))
+                            .flatMap(count -> changeOldest(queue, ANY_TIME, count, key -> change.apply(queue, key))))
                     .reduce(0, Integer::sum);
         }
         return queues.then(FailedJobs.isId(id) ? listing.withKey(prefix + id) : Mono.empty())
@@ -172,37 +167,12 @@ public final class QueuedFailedTriggers implements FailedTriggerStore {
         return logFailure(afterExpiry(prefix, now).concatMap(each -> reportGrowth(each.queue(), now)));
     }
 
-    /** For a store in a file: while all failed triggers together exceed the limits, each method keeps only an equal share. Never fails. */
-    public Mono<Void> limitAll(Retention limits) {
-        return logFailure(listing.queues(QueueNames.failed(JobKeys.FAILED, "")).flatMapMany(queues -> {
-            Flux<String> all = Flux.fromIterable(queues);
-            int shares = Math.max(1, queues.size());
-            Retention share = new Retention(Math.max(1, limits.count() / shares), limits.bytes() / shares);
-            return Mono.zip(
-                            all.concatMap(queue -> listing.count(queue, ALL)).reduce(0L, Long::sum),
-                            all.concatMap(store::bytes).reduce(0L, Long::sum),
-                            (count, bytes) -> count > limits.count() || bytes > limits.bytes())
-                    .flatMapMany(isFull -> isFull ? all.concatMap(queue -> limit(queue, share)) : Flux.empty());
-        }));
-    }
-
     /** An outage is reported elsewhere. Any other failure, such as a retention that cannot be read, lets the store grow unnoticed. */
     private static Mono<Void> logFailure(Flux<?> trimming) {
         return trimming.doOnError(error -> LOG.atLevel(error instanceof StoreException ? Level.DEBUG : Level.WARN)
                         .log("Old failed triggers cannot be deleted: {}", ErrorMessages.of(error)))
                 .onErrorComplete()
                 .then();
-    }
-
-    private Mono<Void> limit(String queue, Retention limits) {
-        Mono<Integer> byCount = listing.count(queue, ALL)
-                .filter(count -> count > limits.count())
-                .flatMap(count -> discardOldest(queue, ANY_TIME, count - limits.count(), Long.MAX_VALUE));
-        Mono<Integer> byBytes = store.bytes(queue)
-                .filter(bytes -> bytes > limits.bytes())
-                .flatMap(bytes -> listing.count(queue, ALL)
-                        .flatMap(count -> discardOldest(queue, ANY_TIME, count - 1, bytes - limits.bytes())));
-        return Flux.concat(byCount, byBytes).doOnNext(TriggerLog::discarded).then();
     }
 
     private Mono<Void> reportGrowth(String queue, Instant now) {

@@ -4,7 +4,9 @@ import dev.inlay.app.internal.FailurePolicyMessages;
 import dev.inlay.internal.schedule.NextAttempt;
 import dev.inlay.internal.schedule.Outcome;
 import dev.inlay.internal.schedule.TriggerRule;
+import dev.inlay.job.remote.internal.ExtraFields;
 import dev.inlay.protocol.internal.scheduler.Job;
+import dev.inlay.protocol.internal.scheduler.NamedJob;
 import dev.inlay.scheduler.JobData;
 import dev.inlay.scheduler.JobKey;
 import dev.inlay.scheduler.JobTarget;
@@ -18,10 +20,12 @@ public final class JobTimes {
     /** Times do not depend on the key. */
     private static final JobKey ANY_KEY = new JobKey(JobTarget.APPLICATION, "");
 
+    private final ZoneId zone;
     private final TriggerRule rule;
 
     /** @param zone the time zone of schedules that do not name one */
     public JobTimes(ZoneId zone) {
+        this.zone = zone;
         this.rule = new TriggerRule(zone);
     }
 
@@ -30,9 +34,19 @@ public final class JobTimes {
         return rule.first(convert(job), now);
     }
 
+    /** Adds the zone to a job with a cron expression, because the replica that computes its next due time may have another one. */
+    public NamedJob withZone(NamedJob job) {
+        String schedule = job.getJob().getSchedule();
+        return schedule.isEmpty() || schedule.startsWith("@every") || schedule.contains("TZ=")
+                ? job
+                : job.toBuilder().mergeUnknownFields(ExtraFields.zone(zone)).build();
+    }
+
     /** See {@link TriggerRule#after}. */
     public TriggerRule.Step after(Trigger trigger, Outcome outcome, Instant began, Instant now) {
-        return rule.after(convert(trigger.job().getJob()), trigger.progress(), outcome, began, now);
+        ZoneId stored = ExtraFields.zoneOf(trigger.job());
+        return (stored == null ? rule : new TriggerRule(stored))
+                .after(convert(trigger.job().getJob()), trigger.progress(), outcome, began, now);
     }
 
     /** See {@link TriggerRule#isLastAttempt}. */

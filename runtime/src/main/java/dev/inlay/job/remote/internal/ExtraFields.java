@@ -16,6 +16,7 @@ import dev.inlay.protocol.internal.scheduler.WatchJobsRequestResultStatus;
 import dev.inlay.protocol.internal.scheduler.WatchJobsResponse;
 import dev.inlay.scheduler.JobData;
 import java.time.Duration;
+import java.time.ZoneId;
 import java.util.Iterator;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -57,6 +58,9 @@ public final class ExtraFields {
 
     /** Takes the place of the reason and the stack trace, so that a scheduler that does not know it stores neither. */
     private static final int ENCRYPTED_REPORT = 1024;
+
+    /** In a stored job. */
+    private static final int ZONE = 1025;
 
     /** Above the size of the longest reason and stack trace in base64. */
     private static final int MAX_ENCRYPTED_REPORT = 40_000;
@@ -138,7 +142,7 @@ public final class ExtraFields {
             return result.getUnknownFields().hasField(NOT_FOUND) ? Outcome.NOT_FOUND : Outcome.SUCCEEDED;
         }
         if (result.getUnknownFields().hasField(RETURNED)) {
-            return Outcome.RETURNED;
+            return Outcome.returned(taskOf(result));
         }
         List<Long> delay = result.getUnknownFields().getField(RETRY_DELAY).getVarintList();
         if (!delay.isEmpty()) {
@@ -184,6 +188,17 @@ public final class ExtraFields {
     /** The field that says why a trigger has failed. The scheduler stores it, too. */
     public static UnknownFieldSet reason(String reason) {
         return UnknownFieldSet.newBuilder().addField(REASON, text(reason)).build();
+    }
+
+    /** The field that keeps the time zone in which a job was created. */
+    public static UnknownFieldSet zone(ZoneId zone) {
+        return UnknownFieldSet.newBuilder().addField(ZONE, text(zone.getId())).build();
+    }
+
+    /** Null if the stored job has none. */
+    public static @Nullable ZoneId zoneOf(Message job) {
+        String id = textOf(job, ZONE);
+        return id.isEmpty() ? null : ZoneId.of(id);
     }
 
     private static Field text(String text) {

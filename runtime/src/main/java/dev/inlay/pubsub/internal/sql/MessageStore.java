@@ -37,6 +37,9 @@ public interface MessageStore {
     /** Creates a consumer group if it does not exist, and returns its number. */
     Mono<Integer> group(String topic, String name);
 
+    /** See {@link GroupRows#reserve}. */
+    Mono<Void> reserve(String topic);
+
     /** Stores messages for all groups of their topics. */
     Mono<Void> insert(List<NewMessage> messages);
 

@@ -2,6 +2,7 @@ package dev.inlay.pubsub.internal.sql;
 
 import dev.inlay.codec.JsonCodec;
 import dev.inlay.internal.concurrent.Batcher;
+import dev.inlay.internal.concurrent.RolledBackException;
 import dev.inlay.internal.deadletter.OwnDeadLetters;
 import dev.inlay.internal.deadletter.Pages;
 import dev.inlay.internal.delivery.Jitter;
@@ -43,6 +44,7 @@ public final class SqlBroker implements MessageBroker, OwnDeadLetters {
     /** The bytes that are written at a time. */
     private static final int MAX_BATCH = 4 << 20;
 
+    private static final int MAX_RESERVED_TOPICS = 10_000;
     private static final long MAX_SETTLED_IDS = 500;
 
     private static final Duration FIRST_RECONNECT = Duration.ofMillis(200);
@@ -58,6 +60,10 @@ public final class SqlBroker implements MessageBroker, OwnDeadLetters {
     private final Batcher<Settlement> settlements;
 
     private final Set<GroupReader> readers = ConcurrentHashMap.newKeySet();
+
+    /** The topics that are known to keep their messages. */
+    private final Set<String> reserved = ConcurrentHashMap.newKeySet();
+
     private final AtomicBoolean isInterrupted = new AtomicBoolean();
     private final Sinks.Empty<Void> closing = Sinks.empty();
     private final Disposable.Swap background = Disposables.swap();
@@ -67,7 +73,7 @@ public final class SqlBroker implements MessageBroker, OwnDeadLetters {
         this.store = store;
         this.json = json;
         this.settings = settings;
-        this.publications = Batcher.<NewMessage>builder("the database", NewMessage::size, store::insert)
+        this.publications = Batcher.<NewMessage>builder("the database", NewMessage::size, this::insert)
                 .batchBytes(MAX_BATCH)
                 .build();
         this.settlements = Batcher.<Settlement>builder(
@@ -128,6 +134,25 @@ public final class SqlBroker implements MessageBroker, OwnDeadLetters {
             reader.renew();
             reader.fetch();
         }
+    }
+
+    private Mono<Void> insert(List<NewMessage> batch) {
+        List<String> unknown = batch.stream()
+                .map(NewMessage::topic)
+                .filter(topic -> !reserved.contains(topic))
+                .distinct()
+                .toList();
+        if (unknown.isEmpty()) {
+            return store.insert(batch);
+        } else if (reserved.size() > MAX_RESERVED_TOPICS) {
+            reserved.clear();
+        }
+        return Flux.fromIterable(unknown)
+                .concatMap(topic -> store.reserve(topic).doOnSuccess(_ -> reserved.add(topic)))
+                // The name of one topic may be invalid.
+                .onErrorMap(
+                        Exception.class, error -> store.isUnavailable(error) ? error : new RolledBackException(error))
+                .then(Mono.defer(() -> store.insert(batch)));
     }
 
     /** Tries again while the leases last, so that messages do not come twice because the connection was lost. */

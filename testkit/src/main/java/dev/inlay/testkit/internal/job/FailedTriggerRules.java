@@ -6,17 +6,16 @@ import com.google.protobuf.Any;
 import com.google.protobuf.ByteString;
 import dev.inlay.component.AppIdentity;
 import dev.inlay.internal.schedule.Progress;
-import dev.inlay.internal.schedule.Retention;
 import dev.inlay.job.internal.cluster.ClusterJobExport;
 import dev.inlay.job.internal.cluster.JobImport;
 import dev.inlay.job.internal.run.TaskData;
 import dev.inlay.job.internal.store.FailedTriggerStore;
 import dev.inlay.job.internal.store.JobExport;
-import dev.inlay.job.internal.store.QueuedFailedTriggers;
 import dev.inlay.job.internal.store.RetentionRules;
 import dev.inlay.job.internal.trigger.JobKeys;
 import dev.inlay.job.internal.trigger.TaskNames;
 import dev.inlay.job.internal.trigger.Trigger;
+import dev.inlay.protocol.internal.scheduler.NamedJob;
 import dev.inlay.scheduler.FailedTrigger;
 import dev.inlay.scheduler.Job;
 import dev.inlay.scheduler.JobData;
@@ -104,18 +103,6 @@ public abstract class FailedTriggerRules extends JobStoreRules {
     }
 
     @Test
-    void aFullFileKeepsTheNewestOfEachMethodByNumberAndBytes() {
-        fail("shop", TaskNames.PREFIX + "payout:1", 10);
-        List.of("a", "b", "c", "d").forEach(name -> fail("shop", name, 10_000));
-        QueuedFailedTriggers kept = (QueuedFailedTriggers) store.failedTriggers();
-        String payout = TaskNames.PREFIX + "payout:1";
-
-        assertThat(after(kept.limitAll(new Retention(5, 1 << 20)))).containsExactly("d", "c", "b", "a", payout);
-        assertThat(after(kept.limitAll(new Retention(4, 1 << 20)))).containsExactly("d", "c", payout);
-        assertThat(after(kept.limitAll(new Retention(4, 2)))).containsExactly("d", payout);
-    }
-
-    @Test
     void anInstanceReplacesOnlyTheRetentionsOfItsOwnMethods() {
         RetentionRules.Rule month = RetentionRules.Rule.parse("retention", "30d");
         RetentionRules.Rule hour = RetentionRules.Rule.parse("retention", "1h");
@@ -176,6 +163,23 @@ public abstract class FailedTriggerRules extends JobStoreRules {
         }
 
         assertThat(failed(SHOP)).extracting(FailedTrigger::id).hasSize(2).doesNotHaveDuplicates();
+    }
+
+    @Test
+    void a_repeating_job_keeps_the_latest_failure_of_each_hour() {
+        Trigger once = TestJobs.trigger("report", TestJobs.ofApp("shop"), NOW);
+        NamedJob.Builder job = once.job().toBuilder();
+        job.getJobBuilder().setSchedule("@every 30m");
+        for (int minutes : List.of(0, 30, 60, 1440)) {
+            Progress progress = new Progress(NOW, NOW.plusSeconds(60L * minutes), minutes / 30, 0);
+            Trigger trigger = new Trigger(once.key(), once.generation(), once.target(), progress, job.build(), 0);
+            get(store.create(trigger, true, null, true));
+            get(store.fail(trigger, null, progress.due(), "after " + minutes).thenReturn(true));
+        }
+
+        assertThat(failed(SHOP))
+                .extracting(FailedTrigger::reason)
+                .containsExactly("after 1440", "after 60", "after 30");
     }
 
     @Test

@@ -236,7 +236,7 @@ public abstract class SchedulerContract {
     }
 
     @Test
-    void status404OfTheOnlyInstanceEndsATrigger() {
+    void status_404_of_the_only_instance_makes_a_failed_trigger_without_a_retry() {
         response = Mono.error(new JobNotFoundException());
         deliver();
         schedule(once(REPORT, TWO_RETRIES));
@@ -244,7 +244,8 @@ public abstract class SchedulerContract {
         until(() -> !exists(REPORT));
 
         assertThat(received).hasSize(1);
-        assertThat(failed()).isEmpty();
+        until(() -> failed().size() == 1);
+        assertThat(failed().getFirst().reason()).contains("status 404");
     }
 
     @Test

@@ -6,8 +6,6 @@ import static org.awaitility.Awaitility.await;
 
 import dev.inlay.InlayRuntime;
 import dev.inlay.error.InlayException;
-import dev.inlay.internal.encryption.AesKey;
-import dev.inlay.internal.encryption.Keyring;
 import dev.inlay.job.BlockingJobClient;
 import dev.inlay.job.JobClient;
 import dev.inlay.job.JobOptions;
@@ -184,12 +182,6 @@ class JobOutboxTests {
                 "not a valid schedule", jobs -> jobs.schedule("a", JobOptions.cron("often")),
                 "no slash", jobs -> jobs.schedule("a/b", LATER),
                 "is empty", jobs -> jobs.delete(""),
-                "form of Inlay's encrypted values",
-                        jobs -> jobs.schedule(
-                                "a",
-                                LATER,
-                                Keyring.of(AesKey.of("0f".repeat(32)), List.of())
-                                        .encrypt(new byte[1])),
                 "at most 524288", jobs -> jobs.schedule("a", LATER, "x".repeat(600_000)));
 
         invalid.forEach((reason, change) -> assertThatExceptionOfType(InlayException.class)

@@ -69,7 +69,7 @@ class QueueOutputTests extends OutputBindingKit {
                 write("x".repeat(65_537).getBytes(UTF_8)),
                 BlobBindingTests.request("create", "x", "ttlInSeconds", "0"),
                 BlobBindingTests.request("create", "x", "ttl", "soon"),
-                BlobBindingTests.request("create", "x", "initialVisibilityDelay", "10m"));
+                BlobBindingTests.request("create", "x", "initialVisibilityDelay", "169h"));
     }
 
     @Test
@@ -91,8 +91,10 @@ class QueueOutputTests extends OutputBindingKit {
 
         assertThat(server.queueClient(name).peekMessages(32, null, null))
                 .map(message -> message.getBody() + " "
-                        + Duration.between(message.getInsertionTime(), message.getExpirationTime()))
-                .containsExactly("default PT10M", "own PT1M30S");
+                        + (message.getExpirationTime().getYear() == 9999
+                                ? "never"
+                                : Duration.between(message.getInsertionTime(), message.getExpirationTime())))
+                .containsExactly("default never", "own PT1M30S");
         assertThat(server.queueClient(name).getProperties().getApproximateMessagesCountLong())
                 .isEqualTo(3);
     }

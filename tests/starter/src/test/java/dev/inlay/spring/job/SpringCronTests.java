@@ -7,10 +7,12 @@ import dev.inlay.job.JobOptions;
 import dev.inlay.scheduler.TriggerTimes;
 import java.time.Duration;
 import java.time.Instant;
+import java.time.LocalDate;
 import java.time.ZoneId;
 import java.time.ZoneOffset;
 import java.time.ZonedDateTime;
 import java.util.Random;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -43,15 +45,27 @@ class SpringCronTests {
     }
 
     @Test
-    void aChangeOfTheClocksHasTheEffectThatItHasInSpring() {
+    void a_daily_time_is_due_once_a_day_and_an_hourly_one_as_in_spring_when_the_clocks_change() {
         for (int i = 0; i < 1000; i++) {
             ZoneId zone = ZoneId.of(oneOf("Europe/Berlin", "America/New_York", "Australia/Sydney", "Europe/London"));
-            Instant change = zone.getRules()
+            ZonedDateTime change = zone.getRules()
                     .nextTransition(START.plus(Duration.ofDays(random.nextInt(3000))))
-                    .getInstant();
-            String cron = "0 " + oneOf("0", "30", "*/20") + " " + oneOf("*", "1", "2", "3", list(0, 23)) + " * * "
-                    + oneOf("*", "SUN");
-            compare(cron, change.plusSeconds(random.nextInt(-15_000, 4000)).atZone(zone));
+                    .getInstant()
+                    .atZone(zone);
+            compare(
+                    "0 " + oneOf("0", "30", "*/20") + " * * * " + oneOf("*", "SUN"),
+                    change.plusSeconds(random.nextInt(-15_000, 4000)));
+
+            String daily = "0 " + oneOf("0", "30") + " " + random.nextInt(5) + " * * *";
+            TriggerTimes times = TriggerTimes.of(
+                    JobOptions.springCron(daily, zone).schedule(), "0s", null, null, START, ZoneOffset.UTC);
+            LocalDate day = change.toLocalDate();
+            assertThat(Stream.iterate(day.atStartOfDay(zone).toInstant().minusSeconds(1), due -> times.next(due, 0))
+                            .skip(1)
+                            .limit(2)
+                            .map(due -> LocalDate.ofInstant(due, zone)))
+                    .as("%s on %s in %s", daily, day, zone)
+                    .containsExactly(day, day.plusDays(1));
         }
     }
 

@@ -14,7 +14,6 @@ import dev.inlay.component.InvalidComponentException;
 import dev.inlay.testkit.binding.OutputBindingKit;
 import dev.inlay.testkit.component.Calls;
 import dev.inlay.testkit.component.TestManifest;
-import dev.inlay.testkit.internal.ConsoleOutput;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Files;
@@ -51,7 +50,7 @@ class LocalStorageBindingTests extends OutputBindingKit {
 
     @Override
     protected BindingRequest write(byte[] payload) {
-        return new BindingRequest("create", Base64.getEncoder().encode(payload), Map.of());
+        return new BindingRequest("create", Base64.getEncoder().encode(payload), Map.of("decodeBase64", "true"));
     }
 
     @Override
@@ -102,22 +101,18 @@ class LocalStorageBindingTests extends OutputBindingKit {
     }
 
     @Test
-    void the_first_string_that_is_decoded_by_a_guess_is_reported() {
-        assertThat(ConsoleOutput.during(() -> Calls.await(binding().invoke(request("create", "a", "two words")))))
-                .doesNotContain("decodeBase64");
-        assertThat(ConsoleOutput.during(() -> Calls.await(binding()
-                        .invoke(request("create", "a", "test"))
-                        .repeat(1)
-                        .then())))
-                .containsOnlyOnce("a string is valid base64");
+    void a_caller_of_the_api_must_say_whether_its_data_are_base64() throws IOException {
+        assertThatThrownBy(() -> stored(binding(), DataOrigin.HTTP, "\"aGk=\"", ""))
+                .hasMessageContaining("cure: decodeBase64");
+
+        assertThat(stored(binding(), DataOrigin.HTTP, "\"aGk=\"", "true")).isEqualTo("hi");
+        assertThat(stored(binding(), DataOrigin.HTTP, "\"aGk=\"", "false")).isEqualTo("aGk=");
     }
 
     @Test
-    void quotes_and_base64_are_removed_as_in_dapr() {
+    void quotes_are_removed_as_in_dapr() {
         Map.of(
                         "\"a \\\"b\\\"\\n\\u00fc\"", "a \"b\"\nü",
-                        "\"aGk=\"", "hi",
-                        "aG\r\nk=", "hi",
                         "aGk", "aGk",
                         "\"a\" \"b\"", "\"a\" \"b\"",
                         "{\"a\":1}", "{\"a\":1}")
@@ -182,11 +177,9 @@ class LocalStorageBindingTests extends OutputBindingKit {
     }
 
     @Test
-    void bytes_that_a_bean_has_encoded_in_base64_are_decoded() throws IOException {
-        String text = "tea ".repeat(50);
-        for (Base64.Encoder encoder : List.of(Base64.getEncoder(), Base64.getMimeEncoder())) {
-            assertThat(stored(binding(), DataOrigin.BYTES, encoder.encodeToString(text.getBytes(UTF_8)), ""))
-                    .isEqualTo(text);
+    void what_a_bean_passes_is_never_decoded_by_a_guess() throws IOException {
+        for (DataOrigin origin : List.of(DataOrigin.BYTES, DataOrigin.TEXT)) {
+            assertThat(stored(binding(), origin, "ORD20310", "")).isEqualTo("ORD20310");
         }
     }
 

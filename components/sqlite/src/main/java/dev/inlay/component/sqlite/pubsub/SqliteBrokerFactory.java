@@ -13,6 +13,8 @@ import java.util.List;
 /** Creates {@code pubsub.sqlite}: events in a file, which reach all applications of one machine. */
 public final class SqliteBrokerFactory implements ComponentFactory {
 
+    private static final Duration FOREVER = Duration.ofDays(365_000);
+
     @Override
     public String type() {
         return "pubsub.sqlite";
@@ -25,7 +27,7 @@ public final class SqliteBrokerFactory implements ComponentFactory {
                 MetadataField.string("consumerID"),
                 MetadataField.duration("processingTimeout").withDefault("15s"),
                 MetadataField.duration("redeliverInterval").withDefault("5s"),
-                MetadataField.duration("retention").withDefault("168h"),
+                MetadataField.duration("retention"),
                 MetadataField.duration("busyTimeout").withDefault("2s"));
     }
 
@@ -41,7 +43,7 @@ public final class SqliteBrokerFactory implements ComponentFactory {
                         consumer == null ? context.app().appId() : consumer,
                         metadata.duration("processingTimeout", Duration.ofSeconds(15)),
                         metadata.duration("redeliverInterval", Duration.ofSeconds(5)),
-                        metadata.duration("retention", Duration.ofDays(7))),
+                        metadata.duration("retention", FOREVER)),
                 context.json(),
                 context.time());
     }

@@ -38,12 +38,15 @@ class SqliteBrokerTests {
     private final ShiftedClock clock = new ShiftedClock();
     private final List<MessageBroker> brokers = new ArrayList<>();
 
+    private String retention = "168h";
+
     private MessageBroker broker() {
         return broker(clock.time());
     }
 
     private MessageBroker broker(TimeSource time) {
         MessageBroker broker = TestManifest.of("pubsub.sqlite")
+                .with("retention", retention)
                 .with("connectionString", folder.resolve("events.db").toString())
                 .at(time)
                 .create(MessageBroker.class);
@@ -201,6 +204,21 @@ class SqliteBrokerTests {
         assertThat(await(next.peek("orders", Subscription.DEAD_LETTER_GROUP, 10).collectList()))
                 .extracting(SqliteBrokerTests::text)
                 .containsExactly("old");
+    }
+
+    @Test
+    void without_a_retention_a_message_waits_for_years() {
+        retention = "";
+        MessageBroker broker = broker();
+        await(broker.publish(message("old", Map.of())));
+        clock.putForward(Duration.ofDays(3650));
+
+        MessageBroker next = broker();
+        await(next.createGroup("orders", ""));
+
+        await().atMost(Calls.TIMEOUT)
+                .during(Duration.ofMillis(300))
+                .until(() -> Long.valueOf(1).equals(await(next.countWaiting("orders", ""))));
     }
 
     @Test

@@ -99,7 +99,7 @@ final class BindingMethod implements BindingRegistry.Handler {
         try {
             Object value = BindingData.decode(data, dataType, json);
             if (value == null && dataType instanceof Class<?> type && type.isPrimitive()) {
-                throw new DropEventException("it has no data");
+                throw new UndeliverableException("it has no data");
             }
             return value;
         } catch (CodecException unreadable) {
@@ -122,8 +122,9 @@ final class BindingMethod implements BindingRegistry.Handler {
                                 .toArray())))
                 .onErrorMap(
                         error -> value == null && isNullCheck(error),
-                        error -> new DropEventException(
-                                "it has no data, and its method has failed (cure: handle null)", error));
+                        error -> new UndeliverableException(
+                                "it has no data, and its method has failed (cure: handle null): "
+                                        + ErrorMessages.of(error)));
     }
 
     /** An empty message would hold up those behind it for ever at a method that does not expect one. */

@@ -23,8 +23,11 @@ import java.lang.reflect.Method;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 import org.springframework.beans.factory.BeanFactory;
+import org.springframework.beans.factory.config.EmbeddedValueResolver;
 import org.springframework.context.ApplicationContext;
+import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.util.ClassUtils;
+import org.springframework.util.StringValueResolver;
 
 /** Creates the background methods of an application, with what they share. Only for the thread that starts the application. */
 public final class BackgroundMethods {
@@ -36,6 +39,7 @@ public final class BackgroundMethods {
     private final CrashGuard crashes;
     private final RunSupervisor supervisor;
     private final StoredContext stored;
+    private final StringValueResolver texts;
     private final @Nullable ConnectionShares connections;
 
     /** The kinds of methods that differ in their limits or their transactions. */
@@ -60,6 +64,7 @@ public final class BackgroundMethods {
                 SideStore.unobserved(runtime, CrashGuard.KIND, CrashCounter.MEMORY),
                 runtime.time(),
                 !properties.isolated());
+        this.texts = new EmbeddedValueResolver(((ConfigurableApplicationContext) context).getBeanFactory());
         this.stored = context.getBean(StoredContext.class);
         this.connections = context.getBeanProvider(ConnectionShares.class).getIfAvailable();
         this.supervisor = new RunSupervisor(runtime.time());
@@ -99,7 +104,9 @@ public final class BackgroundMethods {
         ConnectionShare share = connections == null || advice.isAsync() ? null : connections.of(beanClass, method);
         MethodLimits limits = new MethodLimits(
                 ClassUtils.getUserClass(beanClass).getSimpleName() + "." + method.getName(),
-                isReactive ? Integer.MAX_VALUE : settings.concurrency(),
+                isReactive
+                        ? Integer.MAX_VALUE
+                        : Math.min(settings.concurrency(), ResilienceAdvice.concurrencyLimit(beanClass, method, texts)),
                 takesThread,
                 share,
                 kind == Kind.JOB || kind == Kind.DURABLE_JOB ? jobWorkers : null);

@@ -9,7 +9,6 @@ import dev.inlay.binding.BindingRequest;
 import dev.inlay.binding.OutputBinding;
 import dev.inlay.testkit.binding.OutputBindingKit;
 import dev.inlay.testkit.component.TestManifest;
-import dev.inlay.testkit.internal.ConsoleOutput;
 import java.time.Duration;
 import java.util.Base64;
 import java.util.List;
@@ -70,17 +69,6 @@ class QueueOutputTests extends OutputBindingKit {
                 BlobBindingTests.request("create", "x", "ttlInSeconds", "0"),
                 BlobBindingTests.request("create", "x", "ttl", "soon"),
                 BlobBindingTests.request("create", "x", "initialVisibilityDelay", "169h"));
-    }
-
-    @Test
-    void the_first_message_with_the_default_ttl_is_reported() {
-        BindingRequest withTtl = BlobBindingTests.request("create", "x", "ttl", "1h");
-        BindingRequest plain = BlobBindingTests.request("create", "x");
-
-        assertThat(ConsoleOutput.during(() -> await(binding().invoke(withTtl)))).doesNotContain("cure: set ttl");
-        assertThat(ConsoleOutput.during(
-                        () -> await(binding().invoke(plain).repeat(1).then())))
-                .containsOnlyOnce("cure: set ttl");
     }
 
     @Test

@@ -383,7 +383,7 @@ class MongoReplicaSetTests extends StateStoreKit implements WorkflowIndexRules {
 
     /** One member cannot lose a write in a failover, so this looks at what the server is asked for. */
     @Test
-    void everyWriteWaitsForTheJournalAndEveryTransactionForAMajority() {
+    void everyWriteWaitsForTheJournalAndForAMajority() {
         List<Runnable> transactions = List.of(
                 () -> await(store().transact(List.of(set("a", "2")))),
                 () -> await(store().transact(List.of(set("a", "3"), set("b", "3")))),
@@ -391,9 +391,7 @@ class MongoReplicaSetTests extends StateStoreKit implements WorkflowIndexRules {
         // BSON of the field j with the value true.
         String journal = "\bj\0\1";
 
-        assertThat(trafficOf(() -> await(store().set(set("a", "1")))))
-                .contains(journal)
-                .doesNotContain("majority");
+        assertThat(trafficOf(() -> await(store().set(set("a", "1"))))).contains(journal, "majority");
         transactions.forEach(each -> assertThat(trafficOf(each)).contains(journal, "majority"));
     }
 

@@ -75,8 +75,9 @@ class KafkaBindingTests {
     }
 
     @Test
-    void events_of_all_topics_have_their_key_and_headers_and_by_default_a_failed_one_is_skipped() {
+    void events_of_all_topics_have_their_key_and_headers_and_without_retries_a_failed_one_is_skipped() {
         InputBinding binding = manifest("bindings.kafka")
+                .with("consumeRetryEnabled", "false")
                 .with("topics", topic + ", " + topic + "-2")
                 .with("publishTopic", topic)
                 .create(InputBinding.class);

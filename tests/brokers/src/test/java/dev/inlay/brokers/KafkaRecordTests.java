@@ -92,7 +92,7 @@ class KafkaRecordTests {
             transactions.beginTransaction();
             transactions.send(record("paid", "key", "open")).get();
             assertThat(peek(broker, "paid", 2)).containsExactly("first", "second");
-            assertThat(peek(open(Map.of()), "paid", 9))
+            assertThat(peek(open(Map.of("isolationLevel", "read_uncommitted")), "paid", 9))
                     .containsExactly("first", "aborted", "second", "aborted", "open");
 
             subscribe(broker, "paid");

@@ -12,7 +12,6 @@ import java.util.concurrent.ExecutionException;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import org.apache.kafka.clients.admin.Admin;
-import org.apache.kafka.clients.admin.GroupListing;
 import org.apache.kafka.clients.admin.ListConsumerGroupOffsetsResult;
 import org.apache.kafka.clients.admin.ListConsumerGroupOffsetsSpec;
 import org.apache.kafka.clients.admin.ListOffsetsOptions;
@@ -119,12 +118,9 @@ final class GroupOffsets {
             return false;
         }
         ListConsumerGroupOffsetsSpec ofTopic = new ListConsumerGroupOffsetsSpec().topicPartitions(partitions);
-        Map<String, ListConsumerGroupOffsetsSpec> groups = get(
-                        admin.listGroups().valid())
-                .stream()
-                .filter(group ->
-                        group.isSimpleConsumerGroup() || group.protocol().equals("consumer"))
-                .collect(Collectors.toMap(GroupListing::groupId, _ -> ofTopic, (one, _) -> one));
+        Map<String, ListConsumerGroupOffsetsSpec> groups = new HashMap<>();
+        // The client that Spring Boot 3.5 manages has no listGroups.
+        get(admin.listConsumerGroups().valid()).forEach(group -> groups.put(group.groupId(), ofTopic));
         if (groups.isEmpty()) {
             return true;
         }

@@ -37,7 +37,7 @@ record Authority(X509Certificate certificate, PrivateKey key) {
     /** How long a certificate is valid before and after it is issued, because the clocks of members may differ. */
     static final Duration VALIDITY = Duration.ofDays(1);
 
-    /** RFC 5280's date for no expiry. A successor would be stored in the same place, so an expiry would protect nothing. */
+    /** RFC 5280's date for no expiry. Members replace the authority, and must keep working while the database is unavailable. */
     private static final Instant NEVER = Instant.parse("9999-12-31T23:59:59Z");
 
     private static final int SERIAL_BITS = 127;

@@ -6,6 +6,8 @@ import dev.inlay.identity.Pem;
 import dev.inlay.internal.format.NewerFormatException;
 import java.nio.charset.StandardCharsets;
 import java.security.cert.CertificateEncodingException;
+import java.time.Instant;
+import java.time.format.DateTimeParseException;
 import java.util.Base64;
 import java.util.LinkedHashMap;
 import java.util.Map;
@@ -19,6 +21,8 @@ final class AuthorityDocument {
     /** Documents of version 1 do not name it. */
     private static final int VERSION = 1;
 
+    private static final String CREATED = "created";
+
     private static final String SUBJECT = "the document '" + NAME + "' of the cluster";
     private static final Pattern ENCODED = Pattern.compile("[A-Za-z0-9+/=]{8,}");
 
@@ -28,8 +32,9 @@ final class AuthorityDocument {
     private AuthorityDocument() {}
 
     /** The key is last, because a database that quotes a value cuts off its end. */
-    static String write(Authority authority) {
+    static String write(Authority authority, Instant created) {
         Map<String, String> fields = new LinkedHashMap<>();
+        fields.put(CREATED, created.toString());
         try {
             fields.put(
                     "certificate",
@@ -58,6 +63,16 @@ final class AuthorityDocument {
             throw damaged();
         }
         throw damaged();
+    }
+
+    /** Of a document that {@link #read} has accepted. Releases up to b3e8a4e5 store no time, so their keys count as old. */
+    static Instant created(String text) {
+        Map<?, ?> fields = JsonCodec.standard().decode(text.getBytes(StandardCharsets.UTF_8), Map.class);
+        try {
+            return fields.get(CREATED) instanceof String time ? Instant.parse(time) : Instant.EPOCH;
+        } catch (DateTimeParseException quotesTheText) {
+            throw damaged();
+        }
     }
 
     private static String pem(String type, String base64) {

@@ -11,6 +11,7 @@ import java.security.GeneralSecurityException;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayDeque;
+import java.util.Collections;
 import java.util.Deque;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -28,7 +29,8 @@ import reactor.util.retry.Retry;
  * An identity that a member issues itself, with the authority in the cluster's database.
  *
  * <p>The database decides: members adopt the authority that it has, and whoever finds none creates one. So a document that was lost and one
- * that an operator has deleted are the same case. While the database is unavailable, the last authority applies, and renews the certificate.
+ * that an operator has deleted are the same case. The first member that finds the authority a day old replaces it.
+ * While the database is unavailable, the last authority applies, and renews the certificate.
  *
  * <p>Thread-safe: the checks follow one another.
  */
@@ -43,6 +45,9 @@ final class StoredIdentity implements WorkloadIdentity {
 
     private static final Duration TIMEOUT = Duration.ofSeconds(10);
     private static final Duration RENEWAL = Duration.ofHours(1);
+    /** How long the key in a backup of the database is of use. Above the difference that the clocks of members may have. */
+    static final Duration ROTATION = Duration.ofDays(1);
+
     private static final int START_RETRIES = 2;
     private static final int MAX_RETIRED = 16;
 
@@ -60,6 +65,7 @@ final class StoredIdentity implements WorkloadIdentity {
     private volatile Sinks.Empty<Void> handshake = Sinks.empty();
     private volatile @Nullable Keys keys;
     private volatile boolean isFailing;
+    private volatile Instant rotationDue = Instant.MAX;
 
     private record Keys(String document, Authority authority, TrustAnchors anchors, Svid svid, Instant issued) {
 
@@ -110,13 +116,19 @@ final class StoredIdentity implements WorkloadIdentity {
 
     private Mono<Void> check(ClusterStore store) {
         return call(Mono.defer(() -> store.document(AuthorityDocument.NAME)), "")
-                .flatMap(found -> found.isEmpty() || retired.contains(found) ? replace(store, found) : Mono.just(found))
+                .flatMap(found -> found.isEmpty() || retired.contains(found) || isDueForRotation(found)
+                        ? replace(store, found)
+                        : Mono.just(found))
                 .doOnNext(this::adopt)
                 .then();
     }
 
+    private boolean isDueForRotation(String document) {
+        return !time.now().isBefore(rotationDue) && keys().document.equals(document);
+    }
+
     private Mono<String> replace(ClusterStore store, String found) {
-        String created = AuthorityDocument.write(Authority.create());
+        String created = AuthorityDocument.write(Authority.create(), time.now());
         return call(Mono.defer(() -> store.replaceDocument(AuthorityDocument.NAME, found, created)), found + created)
                 .filter(stored -> !stored.isEmpty() && !retired.contains(stored))
                 .switchIfEmpty(
@@ -137,7 +149,10 @@ final class StoredIdentity implements WorkloadIdentity {
         }
         Authority authority = AuthorityDocument.read(document);
         TrustAnchors anchors = TrustAnchors.of(Pem.of(List.of(authority.certificate())), "the cluster's authority");
+        Instant end = AuthorityDocument.created(document).plus(ROTATION);
         issue(document, authority, anchors);
+        // Not at once, so that members whose clocks differ by days cannot replace each other's keys in a loop.
+        rotationDue = Collections.max(List.of(end, time.now().plus(RENEWAL)));
         if (previous != null) {
             if (retired.size() == MAX_RETIRED) {
                 retired.removeFirst();

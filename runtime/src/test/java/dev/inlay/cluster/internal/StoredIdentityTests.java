@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.catchThrowable;
 import dev.inlay.identity.CertificateChainValidator;
 import dev.inlay.identity.PeerIdentity;
 import dev.inlay.identity.SpiffeId;
+import dev.inlay.identity.Svid;
 import dev.inlay.time.TimeSource;
 import java.io.PrintWriter;
 import java.io.StringWriter;
@@ -87,7 +88,7 @@ class StoredIdentityTests {
     }
 
     private static String startOfKey(String document) {
-        return document.split("\"", -1)[7].substring(0, 24);
+        return document.split("\"key\":\"", -1)[1].substring(0, 24);
     }
 
     @Test
@@ -183,5 +184,36 @@ class StoredIdentityTests {
         String trace = stackTrace(catchThrowable(this::member));
 
         assertThat(trace).contains("permission denied").doesNotContain(startOfKey(sent));
+    }
+
+    @Test
+    void theKeyInABackupIsOfNoUseADayLater() throws CertificateException {
+        StoredIdentity first = member();
+        String backup = stored;
+        scheduler.advanceTimeBy(StoredIdentity.ROTATION.minusHours(2));
+        StoredIdentity second = member();
+        assertThat(stored).isEqualTo(backup);
+
+        scheduler.advanceTimeBy(Duration.ofHours(2).plus(A_CHECK.multipliedBy(2)));
+
+        assertTrusts(first, second, time.now());
+        assertTrusts(second, first, time.now());
+        Svid forged = AuthorityDocument.read(backup).issue(SHOP, time.now());
+        assertThatThrownBy(() -> CertificateChainValidator.validate(
+                        forged.chain(), first.anchors().certificates(), time.now()))
+                .isInstanceOf(CertificateException.class);
+    }
+
+    @Test
+    void keysWithoutATimeAreReplacedAfterAnHour() {
+        String former =
+                AuthorityDocument.write(Authority.create(), time.now()).replaceFirst("\"created\":\"[^\"]+\",", "");
+        stored = former;
+
+        member();
+        assertThat(stored).isEqualTo(former);
+
+        scheduler.advanceTimeBy(Duration.ofHours(1).plus(A_CHECK));
+        assertThat(AuthorityDocument.created(stored)).isAfter(time.now().minusSeconds(60));
     }
 }

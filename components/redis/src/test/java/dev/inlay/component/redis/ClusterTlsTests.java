@@ -190,8 +190,12 @@ class ClusterTlsTests {
         return redis.commands().keys("*:documents").get(0);
     }
 
+    private static String storedKeys(String field) {
+        return redis.commands().hget(documents(), "keys").replaceFirst(".*\"" + field + "\":\"([^\"]*).*", "$1");
+    }
+
     private static TrustAnchors storedAuthority() {
-        String certificate = redis.commands().hget(documents(), "keys").split("\"", -1)[3];
+        String certificate = storedKeys("certificate");
         return TrustAnchors.of(Pem.block("CERTIFICATE", Base64.getDecoder().decode(certificate)), "Redis");
     }
 
@@ -352,8 +356,10 @@ class ClusterTlsTests {
     }
 
     private ManagedChannel connectWithStoredKeys(InlayRuntime runtime) {
-        String[] stored = redis.commands().hget(documents(), "keys").split("\"", -1);
-        return connect(runtime, TestKeys.ofStoredAuthority(stored[3], stored[7]).client());
+        return connect(
+                runtime,
+                TestKeys.ofStoredAuthority(storedKeys("certificate"), storedKeys("key"))
+                        .client());
     }
 
     private static void rawCall(ManagedChannel channel, String method, @Nullable String memberId) {

@@ -158,6 +158,42 @@ class PostgresQueueTests {
         assertThat(options("inlay_cluster_jobs")).contains("vacuum_index_cleanup=on");
     }
 
+    @ParameterizedTest
+    @ValueSource(ints = {1, DEAD_ROWS})
+    void the_queues_of_concurrency_keys_read_no_dead_rows_and_lose_no_task(int keys) {
+        JobStore jobs = join("one");
+        JobStore other = join("two");
+        String method = JobKeys.methodTarget(job("any", NOW).target(), "mail");
+        sql.update("""
+        insert into inlay_cluster_jobs (job_key, generation, queue, due_at, tick_at, created_at, triggered, failures, definition)
+        select 'default/shop/' || n, 0, 'default/shop/' || ? || md5((n % ?)::text), n, 0, 0, 0, 0, ''
+        from generate_series(1, ?) n""", QueueNames.ofKeys(method), keys, DEAD_ROWS);
+        sql.update("delete from inlay_cluster_jobs");
+        String key = requireNonNull(sql.queryForObject("select md5('0')", String.class));
+        String target = JobKeys.keyTarget(method, key);
+        get(jobs.parkedKeys(method, "", 1));
+        long withoutFloor = buffers("inlay_cluster_jobs", () -> get(jobs.parkedKeys(method, "", 10)));
+        raiseFloors(jobs);
+        get(jobs.parkedKeys(method, "", 1).then(jobs.parkedTargets()));
+
+        Trigger task = job(TaskNames.of("mail", null), NOW).withTarget(target);
+        assertThat(buffers("inlay_cluster_jobs", () -> {
+                    get(other.create(task, true, null, false));
+                    assertThat(get(jobs.parkedTargets())).containsExactly(JobKeys.anyKeyTarget(method));
+                    assertThat(get(jobs.parkedKeys(method, "", 10))).containsExactly(key);
+                    assertThat(get(jobs.backlog(method, 10)).count()).isOne();
+                    assertThat(get(jobs.claimParked(target, 1))).hasSize(1);
+                }))
+                .isBetween(1L, keys == 1 ? withoutFloor : withoutFloor / 10);
+
+        get(jobs.create(job(TaskNames.of("mail", null), LONG_AGO).withTarget(target), true, null, false));
+        assertThat(get(jobs.claimParked(target, 10))).hasSize(1);
+        poll(jobs, 1);
+        get(other.create(job(TaskNames.of("mail", null), LONG_AGO).withTarget(target), true, null, false));
+        poll(jobs, POLLS_PER_SWEEP);
+        assertThat(get(jobs.claimParked(target, 10))).hasSize(1);
+    }
+
     @Test
     void a_replica_finds_the_overdue_jobs_that_it_has_written_at_once() {
         JobStore jobs = join("one");
@@ -283,11 +319,12 @@ class PostgresQueueTests {
     void a_take_reads_no_dead_messages_and_keeps_the_order_of_one_that_commits_late() throws SQLException {
         MessageBroker broker = subscribe();
         leaveDeadMessages();
-        await().atMost(LIMIT).untilAsserted(() -> assertThat(buffers("followers", () -> {
-                    deliver(broker, "");
-                    deliver(broker, UUID.randomUUID().toString());
-                }))
-                .isBetween(1L, 80L));
+        await().atMost(LIMIT)
+                .untilAsserted(() -> assertThat(buffers("followers", () -> {
+                            deliver(broker, "");
+                            deliver(broker, UUID.randomUUID().toString());
+                        }))
+                        .isBetween(1L, 80L));
 
         String insert =
                 "insert into inlay_pubsub_messages (group_id, lane, metadata, data) values (1, ?, '{}', ?::bytea)";

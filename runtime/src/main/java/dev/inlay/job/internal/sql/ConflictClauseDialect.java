@@ -82,7 +82,7 @@ final class ConflictClauseDialect implements JobDialect {
         this.claim = "with due as materialized (select job_key from " + jobs + ReplicaTable.ifRegistered(scope)
                 + " and queue = ? and due_at between ? and ? order by due_at limit ?" + skipLocked + ") update " + jobs
                 + " set queue = ? where job_key " + isDue + " returning " + JobRows.TRIGGER;
-        String next = "select min(queue) from " + jobs + " where queue > ";
+        String next = "select min(queue) from " + jobs + " where due_at >= ? and queue > ";
         this.queues = "with recursive queues(queue) as (" + next + "? and queue < ? union all select (" + next
                 + "queues.queue and queue < ?) from queues where queues.queue is not null)"
                 + " select queue from queues where queue is not null limit ?";
@@ -182,8 +182,9 @@ final class ConflictClauseDialect implements JobDialect {
     }
 
     @Override
-    public List<String> queues(Session session, String after, String before, int limit) throws SQLException {
-        return session.query(queues, row -> row.require(0, String.class), after, before, before, limit);
+    public List<String> queues(Session session, String after, String before, long floor, int limit)
+            throws SQLException {
+        return session.query(queues, row -> row.require(0, String.class), floor, after, before, floor, before, limit);
     }
 
     @Override

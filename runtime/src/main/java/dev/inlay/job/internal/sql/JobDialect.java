@@ -74,11 +74,11 @@ interface JobDialect {
 
     /** The queues between two names that contain jobs. Reads one row of the index for each. */
     default List<String> queues(Session session, String after, String before) throws SQLException {
-        return queues(session, after, before, Integer.MAX_VALUE);
+        return queues(session, after, before, QueueFloors.NONE, Integer.MAX_VALUE);
     }
 
-    /** The first of them, in their order. */
-    List<String> queues(Session session, String after, String before, int limit) throws SQLException;
+    /** The first of them, in their order. Jobs that are due before the floor do not count. */
+    List<String> queues(Session session, String after, String before, long floor, int limit) throws SQLException;
 
     /** Names the run of the server, for {@link #isSameRun}; empty for SQLite. Fails on a read-only server. */
     String writableServer(Session session) throws SQLException;

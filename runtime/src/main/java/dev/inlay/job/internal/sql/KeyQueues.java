@@ -10,29 +10,42 @@ import java.util.ArrayList;
 import java.util.List;
 
 /** Reads the queues of the concurrency keys, as ranges of the index of all queues. */
-record KeyQueues(JobScope scope, JobDialect dialect) {
+record KeyQueues(JobScope scope, JobDialect dialect, QueueFloors floors) {
 
-    /** One {@link JobKeys#anyKeyTarget} for each method that has such a queue. */
-    List<String> targets(Session session) throws SQLException {
+    /** The {@linkplain QueueNames#ofKeys prefix} of each method that has such a queue with a job at or above the floor. */
+    List<String> prefixes(Session session, long floor) throws SQLException {
         KeyRange rest = KeyRange.of(QueueNames.PARKED_FOR_KEY);
-        List<String> targets = new ArrayList<>();
-        for (List<String> first = queues(session, rest, 1); !first.isEmpty(); first = queues(session, rest, 1)) {
-            String method = JobKeys.withoutKey(QueueNames.targetOf(first.get(0)));
-            targets.add(JobKeys.anyKeyTarget(method));
-            rest = rest.after(QueueNames.ofKeys(method));
+        List<String> prefixes = new ArrayList<>();
+        for (List<String> first = queues(session, rest, floor, 1);
+                !first.isEmpty();
+                first = queues(session, rest, floor, 1)) {
+            prefixes.add(prefixOf(first.getFirst()));
+            rest = rest.after(prefixes.getLast());
         }
-        return targets;
+        return prefixes;
+    }
+
+    /** What the queue of a key has in common with those of the other keys of its method. */
+    static String prefixOf(String queue) {
+        // A prefix has no key yet.
+        return QueueNames.ofKeys(JobKeys.withoutKey(QueueNames.targetOf(queue + "*")));
+    }
+
+    /** The queue of the {@link JobKeys#anyKeyTarget}, which stands for all queues with a prefix. */
+    static String anyQueue(String prefix) {
+        return prefix + "*";
     }
 
     List<String> keys(Session session, String methodTarget, String after, int limit) throws SQLException {
         String prefix = QueueNames.ofKeys(methodTarget);
-        return queues(session, new KeyRange(prefix + after, KeyRange.of(prefix).to()), limit).stream()
+        return queues(session, new KeyRange(prefix + after, KeyRange.of(prefix).to()), floors.of(prefix), limit)
+                .stream()
                 .map(queue -> queue.substring(prefix.length()))
                 .toList();
     }
 
-    private List<String> queues(Session session, KeyRange range, int limit) throws SQLException {
-        return dialect.queues(session, scope.stored(range.from()), scope.stored(range.to()), limit).stream()
+    List<String> queues(Session session, KeyRange range, long floor, int limit) throws SQLException {
+        return dialect.queues(session, scope.stored(range.from()), scope.stored(range.to()), floor, limit).stream()
                 .map(queue -> queue.substring(scope.keyPrefix().length()))
                 .toList();
     }
@@ -41,10 +54,11 @@ record KeyQueues(JobScope scope, JobDialect dialect) {
         KeyRange range = KeyRange.of(QueueNames.ofKeys(methodTarget));
         return session.query(
                         "select count(*), min(due_at) from (select due_at from " + dialect.byQueue()
-                                + " where queue > ? and queue < ? order by queue, due_at limit ?) counted",
+                                + " where queue > ? and queue < ? and due_at >= ? order by queue, due_at limit ?) counted",
                         ClaimStatements::backlogOf,
                         scope.stored(range.from()),
                         scope.stored(range.to()),
+                        floors.of(range.from()),
                         limit)
                 .get(0);
     }

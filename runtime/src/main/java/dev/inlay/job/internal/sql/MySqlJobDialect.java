@@ -140,12 +140,14 @@ record MySqlJobDialect(JobScope scope) implements JobDialect {
 
     /** A statement for each queue: a recursive query or {@code distinct} may read the entries of all jobs. */
     @Override
-    public List<String> queues(Session session, String after, String before, int limit) throws SQLException {
-        String next = "select queue from " + byQueue() + " where queue > ? and queue < ? order by queue limit 1";
+    public List<String> queues(Session session, String after, String before, long floor, int limit)
+            throws SQLException {
+        String next = "select queue from " + byQueue()
+                + " where queue > ? and queue < ? and due_at >= ? order by queue limit 1";
         List<String> queues = new ArrayList<>();
         for (String queue = after;
                 queues.size() < limit
-                        && (queue = session.queryFirst(next, MySqlJobDialect::text, queue, before)) != null; ) {
+                        && (queue = session.queryFirst(next, MySqlJobDialect::text, queue, before, floor)) != null; ) {
             queues.add(queue);
         }
         return queues;

@@ -24,21 +24,21 @@ final class QueueFloors {
         return isActive;
     }
 
-    /** The queues of concurrency keys are too many for a survey. */
-    private boolean hasFloor(String queue) {
-        return isActive && !queue.startsWith(QueueNames.PARKED_FOR_KEY);
+    /** The queues of concurrency keys are too many for a survey, so those of a method share the floor of their common prefix. */
+    private static String nameOfFloor(String queue) {
+        return queue.startsWith(QueueNames.PARKED_FOR_KEY) ? KeyQueues.prefixOf(queue) : queue;
     }
 
     /** In microseconds. The next survey includes the queue. */
     synchronized long of(String queue) {
-        return hasFloor(queue) ? floors.computeIfAbsent(queue, unknown -> NONE) : NONE;
+        return isActive ? floors.computeIfAbsent(nameOfFloor(queue), unknown -> NONE) : NONE;
     }
 
     /** To be called after the commit that has added a job to the queue, and before anybody is woken for it. */
     synchronized void lower(String queue, long due) {
-        if (hasFloor(queue)) {
-            floors.put(queue, Math.min(of(queue), due));
-            written.merge(queue, due, Math::min);
+        if (isActive) {
+            floors.put(nameOfFloor(queue), Math.min(of(queue), due));
+            written.merge(nameOfFloor(queue), due, Math::min);
         }
     }
 

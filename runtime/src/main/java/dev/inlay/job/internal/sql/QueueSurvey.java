@@ -12,8 +12,10 @@ import java.sql.SQLException;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicReference;
@@ -40,6 +42,9 @@ final class QueueSurvey {
 
     private static final int POLLS_PER_SWEEP = 15;
 
+    /** While a method has more keys with tasks, its floor stays. */
+    private static final int MAX_SURVEYED_KEYS = 1000;
+
     private static final String FIRST_JOBS = """
             select known.queue, (
               select due_at from %s where queue = known.queue and due_at between known.low and known.high order by due_at limit 1)
@@ -54,6 +59,7 @@ final class QueueSurvey {
     private final JobScope scope;
     private final JobReader reads;
     private final ReplicaTable replicas;
+    private final KeyQueues keys;
     private final QueueFloors floors;
     private final VacuumWatch vacuum;
     private final AtomicInteger pollsUntilSweep = new AtomicInteger();
@@ -65,13 +71,14 @@ final class QueueSurvey {
 
     private record FirstJob(String queue, @Nullable Long due) {}
 
-    QueueSurvey(JobScope scope, JobReader reads, ReplicaTable replicas, QueueFloors floors) {
+    QueueSurvey(JobScope scope, JobReader reads, ReplicaTable replicas, KeyQueues keys, QueueFloors floors) {
+        this.keys = keys;
         this.scope = scope;
         this.reads = reads;
         this.replicas = replicas;
         this.floors = floors;
-        this.vacuum = new VacuumWatch(
-                sql -> reads.read(session -> session.queryFirst(sql, row -> row.require(0, String.class))));
+        this.vacuum = new VacuumWatch(sql ->
+                reads.read(session -> session.queryFirst(sql, row -> row.require(0, String.class))));
     }
 
     /** The floors follow the clock by which jobs are claimed. */
@@ -95,7 +102,10 @@ final class QueueSurvey {
 
     /** The unclaimed queues that have jobs; that of the scheduled ones may be missing. To be called each second. */
     Mono<List<String>> poll() {
-        Mono<List<String>> all = reads.read(session -> replicas.queues(session, UNCLAIMED));
+        Mono<List<String>> all = reads.read(session -> Stream.concat(
+                        replicas.queues(session, UNCLAIMED).stream(),
+                        keys.prefixes(session, QueueFloors.NONE).stream().map(KeyQueues::anyQueue))
+                .toList());
         if (scope.product() != SqlProduct.POSTGRESQL) {
             return all;
         }
@@ -121,9 +131,17 @@ final class QueueSurvey {
     private List<String> survey(Session session) throws SQLException {
         long highest = highestFloor;
         Map<String, Long> from = floors.beginSurvey();
-        if (pollsUntilSweep.decrementAndGet() <= 0) {
-            pollsUntilSweep.set(POLLS_PER_SWEEP);
+        boolean isSweep = pollsUntilSweep.decrementAndGet() <= 0;
+        if (isSweep) {
             from.replaceAll((queue, floor) -> QueueFloors.NONE);
+        }
+        Map<String, Long> prefixes = new HashMap<>(from);
+        prefixes.keySet().removeIf(name -> !name.startsWith(QueueNames.PARKED_FOR_KEY));
+        from.keySet().removeAll(prefixes.keySet());
+        keys.prefixes(session, isSweep ? QueueFloors.NONE : sweptUpTo)
+                .forEach(prefix -> prefixes.putIfAbsent(prefix, QueueFloors.NONE));
+        if (isSweep) {
+            pollsUntilSweep.set(POLLS_PER_SWEEP);
             sweptClaims.set(replicas.claimedQueues(session));
             replicas.queues(session, UNCLAIMED).forEach(queue -> from.put(queue, QueueFloors.NONE));
             sweptUpTo = highest;
@@ -138,7 +156,26 @@ final class QueueSurvey {
                 withJobs.add(first.queue());
             }
         }
+        for (Map.Entry<String, Long> method : prefixes.entrySet()) {
+            if (surveyKeys(session, method.getKey(), method.getValue(), highest)) {
+                withJobs.add(KeyQueues.anyQueue(method.getKey()));
+            }
+        }
         return withJobs;
+    }
+
+    /** Returns whether a key of the method has jobs. */
+    private boolean surveyKeys(Session session, String prefix, long floor, long highest) throws SQLException {
+        Map<String, Long> from = new HashMap<>();
+        keys.queues(session, KeyRange.of(prefix), floor, MAX_SURVEYED_KEYS).forEach(queue -> from.put(queue, floor));
+        long first = from.size() < MAX_SURVEYED_KEYS ? highest : floor;
+        if (!from.isEmpty() && first > floor) {
+            for (FirstJob job : firstJobs(session, from, highest)) {
+                first = Math.min(first, Objects.requireNonNullElse(job.due(), first));
+            }
+        }
+        floors.surveyed(prefix, first);
+        return !from.isEmpty();
     }
 
     private List<String> newQueues(Session session, Set<String> known) throws SQLException {

@@ -27,7 +27,6 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Supplier;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -104,8 +103,8 @@ public class SqlJobStore implements JobStore {
         this.jobs = new JobStatements(scope);
         this.replicas = new ReplicaTable(scope);
         this.claims = new ClaimStatements(scope, replicas, floors);
-        this.keys = new KeyQueues(scope, scope.dialect());
-        this.survey = new QueueSurvey(scope, reads, replicas, floors);
+        this.keys = new KeyQueues(scope, scope.dialect(), floors);
+        this.survey = new QueueSurvey(scope, reads, replicas, keys, floors);
         this.failedRows = new FailedRows(new JobRows(scope));
         this.staged = new StagedTasks(scope, writes, floors);
         this.listing = new SqlJobListing(new JobRows(scope), new JobReader(database), staged);
@@ -337,13 +336,7 @@ public class SqlJobStore implements JobStore {
 
     @Override
     public Mono<List<String>> parkedTargets() {
-        return survey.poll()
-                .doOnNext(staged::recover)
-                .map(ClaimStatements::parkedTargets)
-                .zipWhen(
-                        found -> reads.read(keys::targets),
-                        (found, ofKeys) ->
-                                Stream.concat(found.stream(), ofKeys.stream()).toList());
+        return survey.poll().doOnNext(staged::recover).map(ClaimStatements::parkedTargets);
     }
 
     @Override

@@ -312,4 +312,22 @@ class RabbitTests extends RabbitFixture {
         assertThat(await(broker.countWaiting("named", ""))).isEqualTo(3);
         assertThat(await(open(KEPT).countWaiting("named", ""))).isZero();
     }
+
+    @Test
+    void the_first_subscriber_gets_what_was_published_before_it_and_a_second_one_does_not() {
+        MessageBroker broker = open(Map.of());
+        List<String> first = new CopyOnWriteArrayList<>();
+        List<String> second = new CopyOnWriteArrayList<>();
+        List.of("1", "2", "3").forEach(text -> publish(broker, "early", text));
+
+        subscribe(broker, "early", message -> Mono.fromRunnable(() -> first.add(text(message))));
+        eventually(() -> assertThat(first).containsExactlyInAnyOrder("1", "2", "3"));
+
+        MessageBroker other = open(Map.of("consumerID", "second"));
+        await(other.createGroup("early", ""));
+        subscribe(other, "early", message -> Mono.fromRunnable(() -> second.add(text(message))));
+        publish(broker, "early", "4");
+        eventually(() -> assertThat(second).containsExactly("4"));
+        eventually(() -> assertThat(first).hasSize(4));
+    }
 }

@@ -39,6 +39,7 @@ final class RabbitBroker implements MessageBroker, OwnDeadLetters {
     private final RabbitConnection consuming;
     private final Topology topology;
     private final RabbitPublisher publisher;
+    private final FirstSubscriberQueues firstSubscribers;
     private final List<String> warnings;
 
     /** The queues that the application has subscribed with, by topic. */
@@ -54,6 +55,11 @@ final class RabbitBroker implements MessageBroker, OwnDeadLetters {
         this.consuming = new RabbitConnection(connections, name);
         this.topology = new Topology(consuming, settings);
         this.publisher = new RabbitPublisher(publishing, new Topology(publishing, settings), settings, time);
+        this.firstSubscribers = new FirstSubscriberQueues(
+                consuming,
+                publisher,
+                new RabbitPublisher(publishing, new Topology(publishing, settings), settings, time),
+                time);
         this.warnings = UnusedFields.of(context.metadata(), connections);
     }
 
@@ -96,7 +102,21 @@ final class RabbitBroker implements MessageBroker, OwnDeadLetters {
 
     @Override
     public Mono<Void> publish(BrokerMessage message) {
-        return Mono.defer(() -> publisher.publish(Outgoing.of(message, defaultKey(message), settings)));
+        return Mono.defer(() -> {
+            Outgoing outgoing = Outgoing.of(message, defaultKey(message), settings);
+            return keepsForFirstSubscriber() && !outgoing.isMandatory()
+                    ? firstSubscribers.publish(outgoing)
+                    : publisher.publish(outgoing);
+        });
+    }
+
+    /** With routing keys, or with queues that end with their consumers, a message without a queue is meant for nobody. */
+    private boolean keepsForFirstSubscriber() {
+        return isFanout() && !settings.deletedWhenUnused();
+    }
+
+    private boolean isFanout() {
+        return settings.exchangeKind().equals("fanout");
     }
 
     /** The dead letters of Dapr and of older releases have no routing key. */
@@ -110,16 +130,20 @@ final class RabbitBroker implements MessageBroker, OwnDeadLetters {
         return Mono.defer(() -> {
             QueuePlan queue = plan(request);
             DeliverySettings delivery = settings.delivery(request);
+            Mono<Void> release = isFanout() && request.group().isEmpty()
+                    ? firstSubscribers.release(request.topic(), declare(() -> queue))
+                    : Mono.empty();
             return Consumption.run(new Consumption.Setup(
-                    topology,
-                    publisher,
-                    time,
-                    queue,
-                    request,
-                    delivery,
-                    settings.prefetch(delivery),
-                    (envelope, properties) -> metadata(request, envelope, properties),
-                    handler));
+                            topology,
+                            publisher,
+                            time,
+                            queue,
+                            request,
+                            delivery,
+                            settings.prefetch(delivery),
+                            (envelope, properties) -> metadata(request, envelope, properties),
+                            handler))
+                    .takeUntilOther(release.then(Mono.never()));
         });
     }
 

@@ -71,7 +71,7 @@ class KafkaGroupTests {
 
     @Test
     void a_new_group_gets_no_old_messages_of_partitions_whose_first_member_has_committed_nothing() {
-        MessageBroker broker = open(TimeSource.system());
+        MessageBroker broker = open(TimeSource.system(), Map.of("initialOffset", "newest"));
         publishToAllPartitions(broker, "old");
         Map<String, Object> settings = Map.of(
                 ConsumerConfig.BOOTSTRAP_SERVERS_CONFIG,
@@ -262,7 +262,12 @@ class KafkaGroupTests {
     }
 
     private MessageBroker open(TimeSource time) {
+        return open(time, Map.of());
+    }
+
+    private MessageBroker open(TimeSource time, Map<String, String> metadata) {
         MessageBroker broker = TestManifest.of("pubsub.kafka")
+                .with(metadata)
                 .with("brokers", server.address())
                 .with("authType", "none")
                 .at(time)

@@ -83,11 +83,14 @@ final class GroupOffsets {
      */
     Starts starts(String topic, String group, Instant since) {
         Set<TopicPartition> partitions = partitions(topic);
-        return starts(partitions, committed(group, partitions), since);
+        return starts(group, partitions, committed(group, partitions), since);
     }
 
     private Starts starts(
-            Set<TopicPartition> partitions, Map<TopicPartition, OffsetAndMetadata> committed, Instant since) {
+            String group,
+            Set<TopicPartition> partitions,
+            Map<TopicPartition, OffsetAndMetadata> committed,
+            Instant since) {
         Map<TopicPartition, Long> starts = new HashMap<>();
         committed.forEach((partition, offset) -> starts.put(partition, offset.offset()));
         Set<TopicPartition> others = new HashSet<>(partitions);
@@ -98,7 +101,8 @@ final class GroupOffsets {
                 .orElseGet(() -> settings.startsWithOldest() || others.isEmpty()
                         ? new Beginning(partitions.size(), 0)
                         : committed.isEmpty()
-                                ? new Beginning(partitions.size(), isFirstGroup(partitions) ? 0 : since.toEpochMilli())
+                                ? new Beginning(
+                                        partitions.size(), isFirstGroup(group, partitions) ? 0 : since.toEpochMilli())
                                 : takenOver(partitions, starts));
         // The ends first: a message that is published between these calls must not be left out.
         Map<TopicPartition, Long> ends = offsets(others, OffsetSpec.latest());
@@ -113,7 +117,7 @@ final class GroupOffsets {
     }
 
     /** A group that this user may not describe is not seen, so the new group gets too much rather than too little. */
-    private boolean isFirstGroup(Set<TopicPartition> partitions) {
+    private boolean isFirstGroup(String own, Set<TopicPartition> partitions) {
         if (!settings.firstGroupStartsWithOldest()) {
             return false;
         }
@@ -121,6 +125,8 @@ final class GroupOffsets {
         Map<String, ListConsumerGroupOffsetsSpec> groups = new HashMap<>();
         // The client that Spring Boot 3.5 manages has no listGroups.
         get(admin.listConsumerGroups().valid()).forEach(group -> groups.put(group.groupId(), ofTopic));
+        // Another member may just have committed the beginning.
+        groups.remove(own);
         if (groups.isEmpty()) {
             return true;
         }
@@ -213,7 +219,7 @@ final class GroupOffsets {
                         new Beginning(partitions.size(), now.toEpochMilli()),
                         offsets(partitions, OffsetSpec.latest()),
                         true)
-                : starts(partitions, committed, now);
+                : starts(group, partitions, committed, now);
         try {
             get(admin.alterConsumerGroupOffsets(group, starts.commits()).all());
         } catch (UnknownMemberIdException hasSubscribers) {

@@ -6,7 +6,6 @@ import io.lettuce.core.protocol.CommandArgs;
 import io.lettuce.core.protocol.CommandType;
 import java.util.List;
 import java.util.Objects;
-import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import reactor.core.publisher.Mono;
 
@@ -18,7 +17,7 @@ import reactor.core.publisher.Mono;
  */
 record ServerProfile(boolean isPrimary, boolean json) {
 
-    private static final Pattern REPLICAS = Pattern.compile("^connected_slaves:(\\d+)", Pattern.MULTILINE);
+    private static final Pattern REPLICAS = Pattern.compile("^slave\\d+:.*\\bstate=online", Pattern.MULTILINE);
 
     /** Reads the features. A user without the permission gets a profile without any; everything else works. */
     static Mono<ServerProfile> read(RedisConnection link) {
@@ -32,12 +31,10 @@ record ServerProfile(boolean isPrimary, boolean json) {
         return Mono.zip(isPrimary, json, ServerProfile::new);
     }
 
-    /** The number of replicas that are connected now; 0 for a user without the permission. */
+    /** The number of replicas that {@code WAIT} can count, so without those in a full sync; 0 for a user without the permission. */
     static Mono<Integer> countReplicas(RedisConnection link) {
-        return replication(link).map(info -> {
-            Matcher matcher = REPLICAS.matcher(info);
-            return matcher.find() ? Integer.parseInt(matcher.group(1)) : 0;
-        });
+        return replication(link)
+                .map(info -> (int) REPLICAS.matcher(info).results().count());
     }
 
     private static Mono<String> replication(RedisConnection link) {

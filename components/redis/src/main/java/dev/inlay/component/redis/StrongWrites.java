@@ -24,7 +24,7 @@ final class StrongWrites {
 
     private static final Logger LOG = LoggerFactory.getLogger(StrongWrites.class);
 
-    /** As in Dapr, a replica that takes longer does not fail the write. */
+    /** If a replica takes longer, the outcome of the write is unknown. */
     private static final Duration MAX_WAIT = Duration.ofSeconds(1);
 
     private final RedisConnection link;

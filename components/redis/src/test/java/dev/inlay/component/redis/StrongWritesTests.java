@@ -13,6 +13,8 @@ import dev.inlay.state.StoreSet;
 import dev.inlay.testkit.component.Calls;
 import dev.inlay.testkit.process.TcpProxy;
 import java.io.IOException;
+import java.net.Socket;
+import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
@@ -72,6 +74,22 @@ class StrongWritesTests {
                 Flux.range(0, 10).flatMap(i -> store.set(strong("app||" + i))).then());
 
         assertThat(primary.commands().info("commandstats")).doesNotContain("cmdstat_wait");
+    }
+
+    @Test
+    void a_replica_in_its_full_sync_fails_no_write() throws IOException {
+        primary.commands().configSet("repl-diskless-sync", "yes");
+        primary.commands().configSet("repl-diskless-sync-delay", "600");
+        try (Socket joining = new Socket("127.0.0.1", primary.port())) {
+            joining.getOutputStream().write("REPLCONF capa eof\r\n".getBytes(StandardCharsets.US_ASCII));
+            assertThat(joining.getInputStream().readNBytes(5)).asString().startsWith("+OK");
+            joining.getOutputStream().write("PSYNC ? -1\r\n".getBytes(StandardCharsets.US_ASCII));
+            await().until(() -> primary.commands().info("replication").contains("state=wait_bgsave"));
+
+            Calls.await(store.set(strong("app||a")));
+        }
+
+        assertThat(replica.commands().exists("app||a")).isOne();
     }
 
     @Test

@@ -3,6 +3,7 @@ package dev.inlay.component.azureblobs;
 import dev.inlay.component.Component;
 import dev.inlay.component.ComponentContext;
 import dev.inlay.component.ComponentFactory;
+import dev.inlay.component.InvalidComponentException;
 import dev.inlay.component.MetadataField;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -28,6 +29,11 @@ public final class BlobStateStoreFactory implements ComponentFactory {
 
     @Override
     public Component create(ComponentContext context) {
+        if (context.version().isEmpty()) {
+            throw new InvalidComponentException(
+                    "the version is missing (expected: v2, or v1 for data that were stored without a version;"
+                            + " with v1, applications that share a container overwrite each other's keys)");
+        }
         return BlobStateStore.of(context);
     }
 }

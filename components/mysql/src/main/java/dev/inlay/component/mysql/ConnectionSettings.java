@@ -81,7 +81,8 @@ record ConnectionSettings(
         if (!flag(left, "allowNativePasswords", true)) {
             throw invalid("allowNativePasswords", "true, since the server chooses the method");
         }
-        String tls = Objects.requireNonNullElse(left.remove("tls"), "false").toLowerCase(Locale.ROOT);
+        String tls = Objects.requireNonNullElse(left.remove("tls"), dsn.isLoopback() ? "false" : "skip-verify")
+                .toLowerCase(Locale.ROOT);
         List<String> ignored = new ArrayList<>(
                 left.keySet().stream().filter(WITHOUT_EFFECT::contains).toList());
         ignored.forEach(left::remove);

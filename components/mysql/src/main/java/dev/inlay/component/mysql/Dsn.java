@@ -48,6 +48,11 @@ record Dsn(String user, String password, String host, int port, String database,
                 parameters(rest.length > 1 ? rest[1] : ""));
     }
 
+    /** Resolves no name, because that would block. */
+    boolean isLoopback() {
+        return host.matches("(?i)localhost|127(\\.\\d+){3}|::1");
+    }
+
     private static Matcher address(String text) {
         Matcher server = SERVER.matcher(text);
         if (!server.matches()) {

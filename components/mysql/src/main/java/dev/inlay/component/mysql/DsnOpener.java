@@ -54,10 +54,16 @@ record DsnOpener(ConnectionSettings settings, String schema, boolean countsFound
             return connect(settings.tls());
         } catch (SQLException e) {
             // The driver has neither a mode nor a code for this.
-            if (settings.isTlsOptional() && String.valueOf(e.getMessage()).contains("ssl not enabled in the server")) {
+            if (!String.valueOf(e.getMessage()).contains("ssl not enabled in the server")) {
+                throw e;
+            } else if (settings.isTlsOptional()) {
                 return connect(ConnectionSettings.Tls.OFF);
             }
-            throw e;
+            throw new SQLException(
+                    e.getMessage() + " (cure: enable TLS there, or add tls=false to the connection string)",
+                    e.getSQLState(),
+                    e.getErrorCode(),
+                    e);
         }
     }
 

@@ -77,4 +77,20 @@ class ConnectionStringTests {
                 .hasMessageContaining(fault)
                 .hasMessageNotContaining("s3cret");
     }
+
+    @ParameterizedTest
+    @CsvSource({
+        "tcp(localhost)/shop, OFF",
+        "tcp(127.0.0.1)/shop, OFF",
+        "tcp([::1])/shop, OFF",
+        "tcp(127.example.com)/shop, UNVERIFIED",
+        "tcp(db)/shop, UNVERIFIED",
+        "tcp(db)/shop?tls=false, OFF"
+    })
+    void another_machine_needs_tls_by_default(String server, ConnectionSettings.Tls tls) {
+        ConnectionSettings settings = ConnectionSettings.of(Dsn.parse("ann@" + server), null, Duration.ofSeconds(1));
+
+        assertThat(settings.tls()).isEqualTo(tls);
+        assertThat(settings.isTlsOptional()).isFalse();
+    }
 }

@@ -42,13 +42,6 @@ final class QueueReader {
 
     void join(Subscriber subscriber) {
         synchronized (this) {
-            for (Subscriber other : subscribers) {
-                if (other.topicName.equals(subscriber.topicName)
-                        && !other.topic().equals(subscriber.topic())) {
-                    throw new IllegalArgumentException("the topics '" + other.topic() + "' and '" + subscriber.topic()
-                            + "' are both " + other.topicName + " in SNS (cure: rename one of them)");
-                }
-            }
             subscribers.add(subscriber);
             if (isPolling) {
                 return;

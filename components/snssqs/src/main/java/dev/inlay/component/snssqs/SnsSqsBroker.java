@@ -28,6 +28,7 @@ final class SnsSqsBroker implements MessageBroker, OwnDeadLetters {
     private record Session(Clients clients, Entities entities) {}
 
     private final SnsSqsSettings settings;
+    private final TopicNames topicNames;
     private final TimeSource time;
     private final AwsService<Session> service;
     private final Map<String, QueueReader> readers = new ConcurrentHashMap<>();
@@ -35,6 +36,7 @@ final class SnsSqsBroker implements MessageBroker, OwnDeadLetters {
 
     private SnsSqsBroker(SnsSqsSettings settings, TimeSource time) {
         this.settings = settings;
+        this.topicNames = new TopicNames(settings.names);
         this.time = time;
         this.service = new AwsService<>("the broker", settings.aws, connection -> {
             Clients clients = new Clients(connection);
@@ -48,9 +50,10 @@ final class SnsSqsBroker implements MessageBroker, OwnDeadLetters {
 
     @Override
     public Mono<Void> init() {
-        return service.open().flatMap(session -> session.entities()
-                .identify()
-                .onErrorMap(error -> Clients.failure("find the AWS account in " + address(), error)));
+        return service.open()
+                .flatMap(session -> session.entities()
+                        .identify()
+                        .onErrorMap(error -> Clients.failure("find the AWS account in " + address(), error)));
     }
 
     /** Asks only the queues, because a publisher's policy may allow nothing but publishing. */
@@ -70,7 +73,7 @@ final class SnsSqsBroker implements MessageBroker, OwnDeadLetters {
     }
 
     private Mono<Void> send(Session session, BrokerMessage message) {
-        String name = settings.names.of("the topic", message.topic());
+        String name = topicNames.of(message.topic());
         PublishRequest.Builder request = Notification.request(message);
         if (settings.isFifo) {
             String group = settings.messageGroup.isEmpty()
@@ -79,13 +82,17 @@ final class SnsSqsBroker implements MessageBroker, OwnDeadLetters {
             request.messageGroupId(Names.messageGroup(group));
         }
         Mono<Void> attempt = Mono.defer(() -> session.entities().topicArn(name))
-                .flatMap(arn -> session.clients().call(() -> session.clients()
-                        .sns
-                        .publish(request.topicArn(arn)
-                                // Without an id, SNS would discard a message whose data equal those of an earlier one.
-                                .messageDeduplicationId(
-                                        settings.isFifo ? UUID.randomUUID().toString() : null)
-                                .build())))
+                .flatMap(arn -> session.clients()
+                        .call(() -> session.clients()
+                                .sns
+                                .publish(request.topicArn(arn)
+                                        // Without an id, SNS would discard a message whose data equal those of an
+                                        // earlier one.
+                                        .messageDeduplicationId(
+                                                settings.isFifo
+                                                        ? UUID.randomUUID().toString()
+                                                        : null)
+                                        .build())))
                 .then();
         return attempt.onErrorResume(
                 error -> error instanceof NotFoundException && settings.managesEntities, deleted -> {
@@ -123,7 +130,7 @@ final class SnsSqsBroker implements MessageBroker, OwnDeadLetters {
         return service.open().flatMap(session -> {
             String name = group.isEmpty() ? settings.queueName : settings.names.ofGroup(group, topic);
             return session.entities()
-                    .connect(settings.names.of("the topic", topic), name)
+                    .connect(topicNames.of(topic), name)
                     .map(url -> readers.computeIfAbsent(
                             name,
                             any -> new QueueReader(new SqsQueue(name, url, session.clients(), settings), settings)))

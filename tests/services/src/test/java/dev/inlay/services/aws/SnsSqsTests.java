@@ -185,6 +185,7 @@ class SnsSqsTests {
         eventually(() -> assertThat(count(consumer)).isZero());
         assertThat(failureOf(broker.subscribe(SubscribeRequest.of(topic + "/late"), message -> Mono.empty())))
                 .hasMessageContaining("rename one of them");
+        assertThat(failureOf(publication(broker, topic + "/late", "3"))).hasMessageContaining("rename one of them");
     }
 
     @Test

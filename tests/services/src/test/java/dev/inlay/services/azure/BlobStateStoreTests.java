@@ -1,5 +1,7 @@
 package dev.inlay.services.azure;
 
+import java.util.Map;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static dev.inlay.testkit.component.Calls.await;
 import static dev.inlay.testkit.component.Calls.failureOf;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -85,5 +87,11 @@ class BlobStateStoreTests extends StateStoreKit {
         List.of("a/".repeat(254) + "a", "a\u0081").forEach(key -> Stores.set(store(), key, "1"));
 
         assertThat(blobNames()).hasSize(2).allMatch(blob -> blob.startsWith("inlay-sha256/"));
+    }
+
+    @Test
+    void a_store_without_a_version_is_refused() {
+        assertThatThrownBy(() -> Stores.blobs("", Map.of("accountName", "shop", "containerName", "state")))
+                .hasMessageContaining("the version is missing");
     }
 }

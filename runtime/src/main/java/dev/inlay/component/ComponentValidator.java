@@ -148,12 +148,13 @@ final class ComponentValidator {
     }
 
     /**
-     * A file that is shared with Kubernetes names no store; as in Dapr, its component starts without the secrets. A secret store does
+     * A file that is shared with Kubernetes names no store; as in Dapr, its component starts without its login. A secret store does
      * not, because the components that read from it would then start, too, and their failures would fail the start.
      */
     private boolean canStart(ComponentDefinition withoutSecrets) {
         if (!withoutSecrets.manifest().secretStore().isEmpty()
                 || withoutSecrets.isSecretStore()
+                || !ProtectiveFields.areAllOptional(withoutSecrets.manifest())
                 || !ComponentMetadata.faults(withoutSecrets.fields(), withoutSecrets.values())
                         .isEmpty()) {
             return false;
@@ -220,7 +221,7 @@ final class ComponentValidator {
         if (!ClusterResourceReader.isOfCluster(manifest.source())
                 || !storeName(manifest).equals(DEFAULT_SECRET_STORE)
                 || byName.containsKey(DEFAULT_SECRET_STORE)
-                || ProtectiveFields.needSecrets(manifest)) {
+                || !ProtectiveFields.areAllOptional(manifest)) {
             return references;
         }
         references.forEach(reference -> LOG.warn(

@@ -357,7 +357,7 @@ final class ManagedComponent implements ComponentHandle<Component> {
      */
     private boolean isNeeded(ResolvedSecrets.Gap gap) {
         Duration patience = definition.manifest().initTimeout().dividedBy(4);
-        return ProtectiveFields.contains(definition.manifest(), gap.item())
+        return !ProtectiveFields.isOptional(definition.manifest(), gap.item())
                 || (gap.storeFailure() != null && time.since(initStartedNanos).compareTo(patience) < 0);
     }
 

@@ -9,7 +9,7 @@ import java.util.Locale;
  */
 final class ProtectiveFields {
 
-    /** A pipeline skips a middleware that is not loaded, and a crypto provider is nothing but its keys. */
+    /** A middleware may be a guard, and a crypto provider is nothing but its keys. */
     private static final List<String> CATEGORIES = List.of("middleware", "crypto");
 
     /** Parts of the names of fields for encryption, for TLS and for the restriction of topics. */
@@ -27,6 +27,8 @@ final class ProtectiveFields {
             "allowedtopics",
             "protectedtopics");
 
+    private static final List<String> LOGIN_SUFFIXES = List.of("username", "password", "token");
+
     private ProtectiveFields() {}
 
     static boolean contains(ComponentManifest manifest, String field) {
@@ -37,7 +39,18 @@ final class ProtectiveFields {
                 || (manifest.isSecretStore() && name.endsWith("prefix"));
     }
 
-    /** Whether one of these fields refers to a secret. */
+    /** Whether a component may start without the secret for this field. Without any other, it could use another server, table or key. */
+    static boolean isOptional(ComponentManifest manifest, String field) {
+        return !contains(manifest, field) && LOGIN_SUFFIXES.stream().anyMatch(field.toLowerCase(Locale.ROOT)::endsWith);
+    }
+
+    /** Whether a component may start without all its secrets. */
+    static boolean areAllOptional(ComponentManifest manifest) {
+        return manifest.metadata().stream()
+                .allMatch(item -> !(item instanceof MetadataItem.SecretKeyRef) || isOptional(manifest, item.name()));
+    }
+
+    /** Whether one of the protective fields refers to a secret. */
     static boolean needSecrets(ComponentManifest manifest) {
         return manifest.metadata().stream()
                 .anyMatch(item -> item instanceof MetadataItem.SecretKeyRef && contains(manifest, item.name()));

@@ -23,7 +23,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import reactor.core.publisher.Mono;
 import reactor.test.scheduler.VirtualTimeScheduler;
 
-/** A reference to a secret that cannot be resolved stops the start only if something would run unprotected. */
+/** A reference to a secret that cannot be resolved keeps its component from starting, unless it is a part of a login. */
 class UnresolvedSecretsTests {
 
     private static final AppIdentity APP = new AppIdentity("app", "");
@@ -175,6 +175,14 @@ class UnresolvedSecretsTests {
         start(component("vault", "secretstores.fake", "token", "{name: t}", "other"), database("vault", "{name: db}"));
 
         assertThat(database().status().problem()).contains("component vault", "names 'other'");
+    }
+
+    @Test
+    void aComponentIsNotLoadedWithoutASecretThatIsNoPartOfALogin() {
+        start(component("db", "state.fake", "host", "{name: none}, value: localhost", "null"));
+
+        assertThat(logins).isEmpty();
+        assertThat(database().status().problem()).contains("is not loaded", "spec.metadata[host]");
     }
 
     @Test

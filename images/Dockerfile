@@ -26,6 +26,8 @@ RUN --mount=type=cache,target=/root/.m2,sharing=locked \
 FROM base AS control-plane
 RUN --mount=type=tmpfs,target=/tmp --mount=from=build,source=/src,target=/src \
     /src/images/program.sh /src/control-plane/target/inlay-control-plane.jar
+# Its servers then listen on all addresses by default, instead of loopback.
+ENV INLAY_CONTAINER=true
 USER 10001:10001
 ENTRYPOINT ["/control-plane"]
 

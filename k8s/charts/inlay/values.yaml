@@ -282,6 +282,8 @@ dapr_dashboard:
     className: ""
     annotations: {}
     tlsSecretName: ""
+    # Whether a load balancer or the controller provides TLS, so that no tlsSecretName is needed.
+    externalTLS: false
   # A Zipkin server whose traces are shown, too, such as http://zipkin.default:9411.
   zipkinURL: ""
   # An OpenID Connect provider to sign in with. It must be the one that the API server trusts (--oidc-issuer-url).

@@ -55,6 +55,9 @@
 ---
 {{ include "inlay.service" (dict "root" . "name" "dapr-dashboard" "app" "dapr-dashboard" "ownPods" true "type" $dashboard.service.type "annotations" $dashboard.service.annotations "ports" (include "inlay.dashboardServicePorts" .) "metrics" true) }}
 {{- if $dashboard.ingress.enabled }}
+{{- if not (or $dashboard.ingress.tlsSecretName $dashboard.ingress.externalTLS) }}
+{{- fail "dapr_dashboard.ingress has no TLS, so the users' tokens would be sent in plain text (expected: tlsSecretName, or externalTLS=true if a load balancer or the controller provides TLS)" }}
+{{- end }}
 ---
 apiVersion: networking.k8s.io/v1
 kind: Ingress

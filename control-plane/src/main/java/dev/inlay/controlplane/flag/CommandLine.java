@@ -1,5 +1,6 @@
 package dev.inlay.controlplane.flag;
 
+import dev.inlay.controlplane.process.EnvironmentVariables;
 import dev.inlay.process.flag.Flag;
 import dev.inlay.process.flag.FlagParser;
 import dev.inlay.process.flag.InvalidFlagException;
@@ -26,6 +27,9 @@ public final class CommandLine {
 
     /** Flags that each role has for itself. */
     static final Set<String> PREFIXED_FLAGS = Set.of("port", "listen-address", "id", "initial-cluster");
+
+    /** Inlay's image sets the first. */
+    private static final List<String> CONTAINER_VARIABLES = List.of("INLAY_CONTAINER", "KUBERNETES_SERVICE_HOST");
 
     private final Set<Role> roles;
     private final ParsedFlags flags;
@@ -131,6 +135,17 @@ public final class CommandLine {
     /** The address of a role's server. */
     public InetSocketAddress address(Role role) {
         return socketAddress(flags.text(name(roles, role, "listen-address")), port(role));
+    }
+
+    /**
+     * The same for a server that may not authenticate its callers. By default it is on loopback, except in a container, where only the
+     * container's own network reaches it.
+     */
+    public InetSocketAddress localAddress(Role role, EnvironmentVariables environment) {
+        boolean isContainer = CONTAINER_VARIABLES.stream().anyMatch(name -> environment.apply(name) != null);
+        return isContainer || !flags.text(name(roles, role, "listen-address")).isEmpty()
+                ? address(role)
+                : socketAddress("127.0.0.1", port(role));
     }
 
     /** @param host a name or an IP address; empty for all addresses */

@@ -18,7 +18,7 @@ final class SchedulerFlags {
     static final List<Flag> ALL = List.of(
             text("id", "dapr-scheduler-server-0", "Name of this replica"),
             number("port", 50006, "Port of the API for sidecars"),
-            text("listen-address", "", "Address of the API for sidecars; all by default"),
+            text("listen-address", "", "Address of the API for sidecars; by default loopback, and all in a container"),
             text(
                     "override-broadcast-host-port",
                     "",

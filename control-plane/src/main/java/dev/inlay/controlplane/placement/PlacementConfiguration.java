@@ -37,7 +37,7 @@ class PlacementConfiguration {
 
     @Bean
     PlacementOptions placementOptions(CommandLine line, EnvironmentVariables environment) {
-        PlacementOptions options = PlacementOptions.of(line);
+        PlacementOptions options = PlacementOptions.of(line, environment);
         if (options.isKubernetes()) {
             KubernetesClients.rejectRoot(environment, Role.PLACEMENT.scope());
         }

@@ -2,6 +2,7 @@ package dev.inlay.controlplane.placement;
 
 import dev.inlay.controlplane.flag.CommandLine;
 import dev.inlay.controlplane.flag.Role;
+import dev.inlay.controlplane.process.EnvironmentVariables;
 import dev.inlay.controlplane.process.StartupException;
 import dev.inlay.process.flag.ParsedFlags;
 import dev.inlay.time.Durations;
@@ -33,7 +34,7 @@ record PlacementOptions(
     private static final Duration MAX_KEEP_ALIVE = Duration.ofSeconds(10);
 
     /** @throws StartupException if a flag is invalid */
-    static PlacementOptions of(CommandLine line) {
+    static PlacementOptions of(CommandLine line, EnvironmentVariables environment) {
         ParsedFlags flags = line.flags(Role.PLACEMENT);
         String mode = flags.text("mode");
         if (!mode.equals("kubernetes") && !mode.equals("standalone")) {
@@ -46,7 +47,7 @@ record PlacementOptions(
         return new PlacementOptions(
                 line.id(Role.PLACEMENT),
                 leader(line, mode.equals("kubernetes")),
-                line.address(Role.PLACEMENT),
+                line.localAddress(Role.PLACEMENT, environment),
                 flags.isEnabled("tls-enabled"),
                 mode.equals("kubernetes"),
                 replicationFactor,

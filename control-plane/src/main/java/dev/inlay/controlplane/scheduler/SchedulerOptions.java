@@ -59,7 +59,7 @@ record SchedulerOptions(
         }
         return new SchedulerOptions(
                 line.id(Role.SCHEDULER),
-                line.address(Role.SCHEDULER),
+                line.localAddress(Role.SCHEDULER, environment),
                 address(line, environment),
                 flags.isEnabled("tls-enabled"),
                 mode.equals("kubernetes"),
@@ -72,7 +72,7 @@ record SchedulerOptions(
         if (!override.isEmpty()) {
             return override;
         }
-        InetSocketAddress listen = line.address(Role.SCHEDULER);
+        InetSocketAddress listen = line.localAddress(Role.SCHEDULER, environment);
         boolean isLocal = listen.getAddress() != null && listen.getAddress().isLoopbackAddress();
         String host =
                 isLocal ? listen.getHostString() : HostAddress.find(environment).address();

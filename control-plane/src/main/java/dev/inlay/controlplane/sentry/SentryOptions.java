@@ -43,7 +43,7 @@ record SentryOptions(ParsedFlags flags, InetSocketAddress listen, boolean kubern
         }
         return new SentryOptions(
                 flags,
-                line.address(Role.SENTRY),
+                line.localAddress(Role.SENTRY, environment),
                 mode.equals("kubernetes"),
                 SentryClient.sentryId(flags.text("trust-domain"), KubernetesClients.namespace(environment)));
     }

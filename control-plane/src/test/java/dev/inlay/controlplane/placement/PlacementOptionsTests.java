@@ -9,6 +9,7 @@ import dev.inlay.process.flag.InvalidFlagException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -19,7 +20,7 @@ class PlacementOptionsTests {
     private static PlacementOptions options(String... flags) throws InvalidFlagException {
         List<String> arguments = new ArrayList<>(List.of("--role=placement"));
         arguments.addAll(List.of(flags));
-        return PlacementOptions.of(CommandLine.read(Set.of(Role.PLACEMENT), arguments));
+        return PlacementOptions.of(CommandLine.read(Set.of(Role.PLACEMENT), arguments), _ -> null);
     }
 
     @Test
@@ -60,5 +61,23 @@ class PlacementOptionsTests {
     })
     void invalidValuesAreExplained(String flag, String message) {
         assertThatThrownBy(() -> options(flag)).hasMessage(message);
+    }
+
+    @Test
+    void listensOnLoopbackOutsideOfAContainer() throws InvalidFlagException {
+        CommandLine line = CommandLine.read(Set.of(Role.PLACEMENT), List.of("--role=placement"));
+        CommandLine open =
+                CommandLine.read(Set.of(Role.PLACEMENT), List.of("--role=placement", "--listen-address=0.0.0.0"));
+
+        assertThat(line.localAddress(Role.PLACEMENT, _ -> null).getAddress().isLoopbackAddress())
+                .isTrue();
+        assertThat(open.localAddress(Role.PLACEMENT, _ -> null).getAddress().isAnyLocalAddress())
+                .isTrue();
+        for (String variable : List.of("INLAY_CONTAINER", "KUBERNETES_SERVICE_HOST")) {
+            assertThat(line.localAddress(Role.PLACEMENT, Map.of(variable, "1")::get)
+                            .getAddress()
+                            .isAnyLocalAddress())
+                    .isTrue();
+        }
     }
 }

@@ -71,11 +71,13 @@ class SchedulerOptionsTests {
     void namesTheAddressByWhichApplicationsReachIt() throws InvalidFlagException {
         String data = "--etcd-data-dir=" + folder;
 
-        assertThat(read(Map.of("DAPR_HOST_IP", "10.0.0.7"), data).address()).isEqualTo("10.0.0.7:50006");
-        assertThat(read(Map.of("DAPR_HOST_IP", "fd00::7"), data).address()).isEqualTo("[fd00::7]:50006");
-        assertThat(read(Map.of(), data, "--listen-address=127.0.0.1", "--port=1234")
+        assertThat(read(Map.of("DAPR_HOST_IP", "10.0.0.7", "INLAY_CONTAINER", "true"), data)
                         .address())
-                .isEqualTo("127.0.0.1:1234");
+                .isEqualTo("10.0.0.7:50006");
+        assertThat(read(Map.of("DAPR_HOST_IP", "fd00::7"), data, "--listen-address=::")
+                        .address())
+                .isEqualTo("[fd00::7]:50006");
+        assertThat(read(Map.of(), data, "--port=1234").address()).isEqualTo("127.0.0.1:1234");
         assertThat(read(Map.of(), data, "--override-broadcast-host-port=localhost:50006")
                         .address())
                 .isEqualTo("localhost:50006");

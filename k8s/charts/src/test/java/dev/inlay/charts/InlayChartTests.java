@@ -63,10 +63,11 @@ class InlayChartTests {
                     .forEach(port ->
                             targets.put(port.getPort(), port.getTargetPort().getValue()));
             ports.put(service.getMetadata().getName(), targets);
-            assertThat(resources.pods().values()).anyMatch(pod -> pod.getMetadata()
-                    .getLabels()
-                    .entrySet()
-                    .containsAll(service.getSpec().getSelector().entrySet()));
+            assertThat(resources.pods().values())
+                    .anyMatch(pod -> pod.getMetadata()
+                            .getLabels()
+                            .entrySet()
+                            .containsAll(service.getSpec().getSelector().entrySet()));
         }
         assertThat(ports)
                 .containsOnly(
@@ -257,6 +258,7 @@ class InlayChartTests {
         "global.mtls.workloadCertTTL=1day,workloadCertTTL",
         "global.ha.replicas=3,replicas",
         "dapr_placement.keepAliveTime=often,keepAliveTime",
+        "dapr_dashboard.ingress.enabled=true,tlsSecretName",
         "dapr_setry.replicaCount=3,dapr_setry"
     })
     void rejectsInvalidValues(String value, String name) {

@@ -22,6 +22,8 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 class OrderDemoChartTests {
 
+    private static final String INGRESS = "ingress.yaml";
+
     private static final Chart CHART = Chart.load("order-demo");
 
     @Test
@@ -111,9 +113,11 @@ class OrderDemoChartTests {
     void canStoreOrdersOnAPersistentVolume() {
         StatefulSet redis = CHART.render("redis.storage=1Gi").get(StatefulSet.class, "redis-master");
 
-        assertThat(redis.getSpec().getVolumeClaimTemplates()).singleElement().satisfies(claim -> assertThat(
-                        claim.getSpec().getResources().getRequests().get("storage"))
-                .hasToString("1Gi"));
+        assertThat(redis.getSpec().getVolumeClaimTemplates())
+                .singleElement()
+                .satisfies(claim -> assertThat(
+                                claim.getSpec().getResources().getRequests().get("storage"))
+                        .hasToString("1Gi"));
         assertThat(redis.getSpec().getTemplate().getSpec().getVolumes()).isEmpty();
     }
 
@@ -219,7 +223,11 @@ class OrderDemoChartTests {
         Path folder = Chart.ROOT.resolve("k8s");
 
         for (Map.Entry<String, String> file : embedded.entrySet()) {
-            verify(folder.resolve(file.getKey()), file.getValue());
+            // kubectl apply -f k8s/ must not publish the sample, which has no login.
+            verify(
+                    folder.resolve(file.getKey().equals(INGRESS) ? "ingress" : "")
+                            .resolve(file.getKey()),
+                    file.getValue());
         }
         for (Map.Entry<String, String> file : sidecar.entrySet()) {
             if (!file.getValue().equals(embedded.get(file.getKey()))) {
@@ -229,7 +237,9 @@ class OrderDemoChartTests {
         try (var files = Files.walk(folder, 1)) {
             assertThat(files.filter(file -> file.toString().endsWith(".yaml"))
                             .map(file -> file.getFileName().toString()))
-                    .containsExactlyInAnyOrderElementsOf(embedded.keySet());
+                    .containsExactlyInAnyOrderElementsOf(embedded.keySet().stream()
+                            .filter(name -> !name.equals(INGRESS))
+                            .toList());
         }
     }
 

@@ -121,6 +121,8 @@ public final class Actuator {
             return "is read-only (to allow changes: management.endpoint.inlaydashboard.access=unrestricted)";
         }
         return switch (status) {
+            case 400 ->
+                "refuses the request, as it does if it asks for no login (expected: Spring Security protects the endpoint inlaydashboard)";
             case 401 -> "needs a login, or does not accept this one " + login;
             case 403 -> "refuses this user, or needs a login " + login;
             case 301, 302, 303, 307, 308 -> "redirects to another address, or to a login page " + login;

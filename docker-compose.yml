@@ -49,6 +49,7 @@ x-environment: &environment
   # The dashboard reads Dapr's API, whose ports are not published, and a copy of the log.
   INLAY_API_ENABLED: "true"
   INLAY_API_LISTEN_ADDRESSES: 0.0.0.0
+  INLAY_API_ALLOW_ANONYMOUS: "true"
   LOGGING_LOGBACK_ROLLINGPOLICY_MAX_FILE_SIZE: 4MB
   LOGGING_LOGBACK_ROLLINGPOLICY_TOTAL_SIZE_CAP: 4MB
 

@@ -9,6 +9,7 @@ import dev.inlay.component.ResourceKind;
 import dev.inlay.component.ResourceValueResolver;
 import dev.inlay.internal.http.AppMiddleware;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import reactor.core.publisher.Mono;
 
@@ -49,7 +50,7 @@ public final class InvokeBlock implements BuildingBlock<List<HttpEndpointManifes
                 context.telemetry(),
                 context.json(),
                 context.maxBodySize());
-        AppMiddleware middleware = context.appPipeline() instanceof AppMiddleware configured ? configured : List::of;
+        AppMiddleware middleware = context.appPipeline() instanceof AppMiddleware configured ? configured : Map::of;
         return new Instance(endpoints, context.values(), client, own, middleware);
     }
 

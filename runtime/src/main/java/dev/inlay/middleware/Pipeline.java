@@ -8,7 +8,10 @@ import dev.inlay.message.InvokeRequest;
 import dev.inlay.message.InvokeResponse;
 import dev.inlay.message.MessageFilter;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Locale;
+import java.util.Map;
 import java.util.function.Function;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -49,8 +52,10 @@ final class Pipeline implements MessageFilter, AppMiddleware {
     }
 
     @Override
-    public List<String> names() {
-        return handlers.stream().map(PipelineHandler::name).toList();
+    public Map<String, String> typesByName() {
+        Map<String, String> types = new LinkedHashMap<>();
+        handlers.forEach(handler -> types.put(handler.name(), handler.type().toLowerCase(Locale.ROOT)));
+        return types;
     }
 
     private Resolved resolve() {

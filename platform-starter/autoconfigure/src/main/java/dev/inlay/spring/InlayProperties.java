@@ -105,7 +105,7 @@ public record InlayProperties(
      * A component.
      *
      * @param type Type of the component, such as state.redis.
-     * @param version Version of the component type.
+     * @param version Version of the component type; v1 by default. state.azure.blobstorage requires it.
      * @param metadata Settings of the component by name. The component type defines which ones exist.
      * @param scopes App ids that may use the component. Empty for all.
      * @param ignoreErrors Whether to start the application even if the component fails to initialize.
@@ -113,11 +113,19 @@ public record InlayProperties(
      */
     public record Component(
             @Nullable String type,
-            @DefaultValue("v1") String version,
+            @DefaultValue("") String version,
             @DefaultValue Map<String, String> metadata,
             @DefaultValue List<String> scopes,
             @DefaultValue("false") boolean ignoreErrors,
-            @DefaultValue("5s") Duration initTimeout) {}
+            @DefaultValue("5s") Duration initTimeout) {
+
+        /** Gives a component without a version {@code v1}, unless its type requires one. */
+        public Component {
+            if (version.isEmpty() && !"state.azure.blobstorage".equalsIgnoreCase(type)) {
+                version = "v1";
+            }
+        }
+    }
 
     /**
      * Settings of the state building block.
@@ -349,7 +357,9 @@ public record InlayProperties(
      * @param metricsPort Port that serves metrics for Prometheus; 0 for any free port.
      * @param publicPort Port that serves only health checks and metadata. Not opened by default.
      * @param token API token that clients must send in the header dapr-api-token. Defaults to the environment variable
-     *     DAPR_API_TOKEN. If neither is set, no token is required.
+     *     DAPR_API_TOKEN. Without a token, the API listens only on loopback.
+     * @param allowAnonymous Whether the API may listen beyond loopback without a token, and the Actuator endpoint inlaydashboard
+     *     may answer callers who are not authenticated.
      * @param allowedOrigins Comma-separated list of origins that may call the API from a browser (CORS); * for all. No
      *     origin is allowed by default.
      * @param logCalls Whether to log each API call.
@@ -364,6 +374,7 @@ public record InlayProperties(
             @DefaultValue("9090") int metricsPort,
             @Nullable Integer publicPort,
             @Nullable String token,
+            @DefaultValue("false") boolean allowAnonymous,
             @DefaultValue("") String allowedOrigins,
             @DefaultValue("false") boolean logCalls,
             @DefaultValue List<String> ingressAddresses) {}

@@ -73,6 +73,7 @@ final class RefundService {
                 env:
                   MANAGEMENT_ENDPOINTS_WEB_EXPOSURE_INCLUDE: health,inlaydashboard
                   MANAGEMENT_ENDPOINT_INLAYDASHBOARD_ACCESS: unrestricted
+                  INLAY_API_ALLOW_ANONYMOUS: "true"
                   INLAY_DASHBOARD_ENABLED: "true"
                   INLAY_DASHBOARD_TOKEN: %s
                   NIGHTLY_HOUR: "%d"

@@ -72,7 +72,6 @@ class SecurityGuideTests {
             String dashboard = "/actuator/inlaydashboard?path=/v1.0/metadata";
             assertThat(statusOf(dashboard, "nobody")).isEqualTo(401);
             assertThat(statusOf(dashboard, "admin")).isEqualTo(200);
-            assertThat(log).doesNotContain("has no Spring Security");
         }
     }
 

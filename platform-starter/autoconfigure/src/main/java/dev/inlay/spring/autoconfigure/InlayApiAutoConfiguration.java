@@ -19,12 +19,14 @@ import dev.inlay.spring.lifecycle.ApiLifecycle;
 import dev.inlay.spring.lifecycle.ControlPlaneConnection;
 import dev.inlay.spring.serving.ApplicationWebServer;
 import dev.inlay.time.TimeSource;
+import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.URI;
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingBean;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnProperty;
+import org.springframework.boot.context.properties.source.InvalidConfigurationPropertyValueException;
 import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.annotation.Bean;
 import org.springframework.core.env.Environment;
@@ -129,6 +131,9 @@ public class InlayApiAutoConfiguration {
         InlayProperties.Api api = properties.api();
         ApiOptions defaults = ApiOptions.defaults();
         String token = api.token() == null ? environment.getProperty(TOKEN_VARIABLE) : api.token();
+        if (!StringUtils.hasText(token) && !api.allowAnonymous()) {
+            api.listenAddresses().forEach(InlayApiAutoConfiguration::requireLoopback);
+        }
         return new ApiOptions(
                 api.listenAddresses(),
                 api.httpPort(),
@@ -142,6 +147,17 @@ public class InlayApiAutoConfiguration {
                 defaults.readBufferSize(),
                 api.logCalls(),
                 api.ingressAddresses());
+    }
+
+    private static void requireLoopback(String host) {
+        InetAddress address = new InetSocketAddress(host, 0).getAddress();
+        if (address != null && !address.isLoopbackAddress()) {
+            throw new InvalidConfigurationPropertyValueException(
+                    "inlay.api.listen-addresses",
+                    host,
+                    "Whoever can reach this address could read all state and secrets, because the API has no token (cure: set"
+                            + " inlay.api.token, or inlay.api.allow-anonymous=true in a network that you trust)");
+        }
     }
 
     @Bean

@@ -199,13 +199,7 @@ public class InlayAutoConfiguration {
         } else if (!properties.isolated()) {
             new FormerFileCheck(mapper, choice, new LocalFiles(properties, mapper, app)).run(runtime);
         }
-        List<String> middleware = runtime.client(AppMiddleware.class).names();
-        if (!middleware.isEmpty()) {
-            LOG.warn(
-                    "The middleware {} of appHttpPipeline does not filter the calls that reach this application. With the starter, it"
-                            + " filters only calls to HTTP endpoints (cure: check incoming calls with Spring Security or a filter)",
-                    middleware);
-        }
+        AppPipelineCheck.run(runtime.client(AppMiddleware.class));
         return runtime;
     }
 

@@ -12,6 +12,7 @@ import dev.inlay.spring.apps.TestApplications;
 import dev.inlay.spring.internal.actuator.InlayDashboardEndpoint;
 import dev.inlay.spring.internal.actuator.InlayEndpoint;
 import dev.inlay.spring.internal.actuator.InlayEndpointAutoConfiguration;
+import dev.inlay.time.TimeSource;
 import java.time.Duration;
 import java.util.Objects;
 import org.junit.jupiter.api.Test;
@@ -19,6 +20,8 @@ import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
+import org.springframework.boot.actuate.endpoint.InvalidEndpointRequestException;
+import org.springframework.boot.actuate.endpoint.SecurityContext;
 import org.springframework.boot.actuate.endpoint.annotation.Endpoint;
 import org.springframework.boot.autoconfigure.AutoConfigurations;
 import org.springframework.boot.test.context.FilteredClassLoader;
@@ -85,11 +88,29 @@ class InlayEndpointTests {
         "POST, /v1.0/shutdown, 403"
     })
     void theDashboardGetsOnlyItsOwnRoutes(String method, String path, int status, TestApplications applications) {
-        withDashboard(applications, "management.endpoint.inlaydashboard.access=UNRESTRICTED")
-                .run(context -> assertThat(context.getBean(InlayDashboardEndpoint.class)
-                                .change(method, path, "[]")
-                                .block(Duration.ofSeconds(20)))
-                        .containsEntry("status", status));
+        assertThat(endpoint(applications, true)
+                        .change(SecurityContext.NONE, method, path, "[]")
+                        .block(Duration.ofSeconds(20)))
+                .containsEntry("status", status);
+    }
+
+    private static InlayDashboardEndpoint endpoint(TestApplications applications, boolean allowsAnonymous) {
+        return new InlayDashboardEndpoint(
+                applications.caller().getBean(InlayRuntime.class), null, 1024, allowsAnonymous, TimeSource.system());
+    }
+
+    @Test
+    void theDashboardNeedsALogin(TestApplications applications) {
+        withDashboard(applications, "management.endpoint.inlaydashboard.access=READ_ONLY")
+                .withClassLoader(new FilteredClassLoader("org.springframework.security"))
+                .run(context ->
+                        assertThat(context).getFailure().rootCause().hasMessageContaining("add Spring Security"));
+
+        InlayDashboardEndpoint endpoint = endpoint(applications, false);
+        assertThatExceptionOfType(InvalidEndpointRequestException.class)
+                .isThrownBy(() -> endpoint.read(SecurityContext.NONE, "/v1.0/metadata"));
+        assertThatExceptionOfType(InvalidEndpointRequestException.class)
+                .isThrownBy(() -> endpoint.change(SecurityContext.NONE, "GET", "/v1.0/metadata", ""));
     }
 
     @Test

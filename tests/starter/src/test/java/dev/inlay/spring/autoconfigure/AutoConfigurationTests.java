@@ -137,9 +137,13 @@ class AutoConfigurationTests {
     }
 
     @ParameterizedTest
-    @CsvSource({"0.0.0.0, '', true", "0.0.0.0, secret, false", "127.0.0.1, '', false"})
-    @ExtendWith(OutputCaptureExtension.class)
-    void warnsOfAnOpenApiWithoutAToken(String address, String token, boolean isWarned, CapturedOutput output) {
+    @CsvSource({
+        "0.0.0.0, log-calls=false, true",
+        "0.0.0.0, token=secret, false",
+        "0.0.0.0, allow-anonymous=true, false",
+        "127.0.0.1, token=, false"
+    })
+    void refusesAnOpenApiWithoutAToken(String address, String property, boolean isRefused) {
         application
                 .withPropertyValues(
                         "inlay.api.enabled=true",
@@ -147,10 +151,14 @@ class AutoConfigurationTests {
                         "inlay.api.grpc-port=0",
                         "inlay.api.metrics-port=0",
                         "inlay.api.listen-addresses=" + address,
-                        "inlay.api.token=" + token)
-                .run(context -> assertThat(context).hasNotFailed());
-
-        assertThat(output.getAll().contains("The API has no token")).isEqualTo(isWarned);
+                        "inlay.api." + property)
+                .run(context -> {
+                    if (isRefused) {
+                        assertThat(context).getFailure().rootCause().hasMessageContaining("the API has no token");
+                    } else {
+                        assertThat(context).hasNotFailed();
+                    }
+                });
     }
 
     @Test
@@ -167,8 +175,7 @@ class AutoConfigurationTests {
     }
 
     @Test
-    @ExtendWith(OutputCaptureExtension.class)
-    void warnsThatTheMiddlewareBeforeASidecarsApplicationDoesNotGuardThisOne(CapturedOutput output) throws IOException {
+    void refusesAGuardThatOnlyASidecarWouldPutBeforeTheApplication() throws IOException {
         Path configuration = Files.writeString(home.resolve("config.yaml"), """
                 apiVersion: dapr.io/v1alpha1
                 kind: Configuration
@@ -180,15 +187,19 @@ class AutoConfigurationTests {
                     - {name: tokens, type: middleware.http.bearer}
                 """);
 
-        application.run(context -> assertThat(output).doesNotContain("appHttpPipeline"));
-        application.withPropertyValues("inlay.config-paths=" + configuration).run(context -> assertThat(output)
-                .contains("The middleware [tokens] of appHttpPipeline does not filter"));
+        application
+                .withPropertyValues("inlay.config-paths=" + configuration)
+                .run(context -> assertThat(context)
+                        .getFailure()
+                        .rootCause()
+                        .hasMessageContaining("The middleware [tokens] of appHttpPipeline does not filter"));
     }
 
     @Test
     void withoutActuatorAMeterRegistryMayDependOnAClient() {
-        application.withBean(OwnRegistry.class).run(context -> assertThat(context)
-                .hasSingleBean(MeterRegistry.class));
+        application
+                .withBean(OwnRegistry.class)
+                .run(context -> assertThat(context).hasSingleBean(MeterRegistry.class));
     }
 
     static class OwnRegistry extends SimpleMeterRegistry {
@@ -219,11 +230,12 @@ class AutoConfigurationTests {
 
     @Test
     void definesNoBeansIfDisabled() {
-        application.withPropertyValues("inlay.enabled=false").run(context -> assertThat(
-                        Arrays.stream(context.getBeanDefinitionNames())
+        application
+                .withPropertyValues("inlay.enabled=false")
+                .run(context -> assertThat(Arrays.stream(context.getBeanDefinitionNames())
                                 .map(context::getType)
                                 .filter(type -> type != null && type.getName().startsWith("dev.inlay")))
-                .isEmpty());
+                        .isEmpty());
     }
 
     @ParameterizedTest
@@ -370,10 +382,12 @@ class AutoConfigurationTests {
 
     @Test
     void failsIfAComponentHasNoType() {
-        application.withPropertyValues("inlay.components.broken.version=v1").run(context -> assertThat(context)
-                .getFailure()
-                .rootCause()
-                .hasMessageContaining("inlay.components.broken.type"));
+        application
+                .withPropertyValues("inlay.components.broken.version=v1")
+                .run(context -> assertThat(context)
+                        .getFailure()
+                        .rootCause()
+                        .hasMessageContaining("inlay.components.broken.type"));
     }
 
     @Test

@@ -140,11 +140,18 @@ class ConfigImportTests {
     @Test
     void aFailureNamesCauseAndCureUnlessTheImportIsOptional(CapturedOutput output) throws IOException {
         Map.of(
-                        "inlay:secrets:vaul", "there is no secret store 'vaul' (components: [vault",
-                        "inlay:configuration:vault", "there is no configuration store 'vault'",
-                        "inlay:secrets:vault/missing", "secret missing not found",
-                        "optional:inlay:secret:vault", "write inlay:configuration:STORE or inlay:secrets:STORE",
-                        "optional:inlay:secrets:vault?keys=db", "the option 'keys=db' is invalid")
+                        "inlay:secrets:vaul",
+                        "there is no secret store 'vaul' (components: [vault",
+                        "inlay:configuration:vault/key",
+                        "there is no configuration store 'vault'",
+                        "inlay:configuration:config?keyPrefix=shop.",
+                        "could set any property",
+                        "inlay:secrets:vault/missing",
+                        "secret missing not found",
+                        "optional:inlay:secret:vault",
+                        "write inlay:configuration:STORE or inlay:secrets:STORE",
+                        "optional:inlay:secrets:vault?keys=db",
+                        "the option 'keys=db' is invalid")
                 .forEach((location, text) -> assertThatThrownBy(
                                 () -> start(BareShop.class, "spring.config.import=" + location))
                         .hasMessageContaining(text));
@@ -222,7 +229,7 @@ class ConfigImportTests {
         int port = FreePorts.find();
         try (ConfigurableApplicationContext context = start(
                         Shop.class,
-                        "spring.config.import=optional:inlay:configuration:config",
+                        "spring.config.import=optional:inlay:configuration:config?prefix=",
                         "inlay.isolated=true",
                         "inlay.components.config.type=configuration.redis",
                         "inlay.components.config.ignore-errors=true",
@@ -244,7 +251,7 @@ class ConfigImportTests {
                     {"metadata":{"name":"config"},
                      "spec":{"type":"configuration.in-memory","version":"v1","metadata":[{"name":"items","value":"limit=5"}]}}""");
             List<String> properties = new ArrayList<>(List.of(
-                    "spring.config.import=inlay:configuration:config",
+                    "spring.config.import=inlay:configuration:config?prefix=",
                     "inlay.kubernetes.enabled=true",
                     "inlay.kubernetes.secret-store=false",
                     "inlay.kubernetes.control-plane-address=" + controlPlane.operatorAddress(),

@@ -5,7 +5,6 @@ import dev.inlay.spring.InlayProperties;
 import dev.inlay.spring.lifecycle.OutboxLifecycle;
 import dev.inlay.time.TimeSource;
 import java.util.Arrays;
-import org.slf4j.LoggerFactory;
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 import org.springframework.boot.actuate.autoconfigure.endpoint.condition.ConditionalOnAvailableEndpoint;
@@ -43,14 +42,20 @@ public class InlayEndpointAutoConfiguration {
             InlayProperties properties,
             ObjectProvider<OutboxLifecycle> outboxes,
             ConfigurableListableBeanFactory beans) {
-        if (!ClassUtils.isPresent("org.springframework.security.web.SecurityFilterChain", beans.getBeanClassLoader())) {
-            LoggerFactory.getLogger(InlayDashboardEndpoint.class)
-                    .warn(
-                            "The endpoint {} shows state and payloads to whoever can reach Actuator, because this application has no Spring Security (cure: add it, or keep management.server.port private)",
-                            InlayDashboardEndpoint.ID);
+        boolean allowsAnonymous = properties.api().allowAnonymous();
+        if (!allowsAnonymous
+                && !ClassUtils.isPresent(
+                        "org.springframework.security.web.SecurityFilterChain", beans.getBeanClassLoader())) {
+            throw new IllegalStateException("The endpoint " + InlayDashboardEndpoint.ID
+                    + " would show state and payloads to whoever can reach Actuator (cure: add Spring Security, or set"
+                    + " inlay.api.allow-anonymous=true if management.server.port is private)");
         }
         return new InlayDashboardEndpoint(
-                runtime, outboxes.getIfUnique(), properties.maxBodySize().toBytes(), TimeSource.system());
+                runtime,
+                outboxes.getIfUnique(),
+                properties.maxBodySize().toBytes(),
+                allowsAnonymous,
+                TimeSource.system());
     }
 
     /** An application that has an endpoint with this id keeps it; with two, it would not start. */

@@ -72,6 +72,13 @@ record StoreImport(
                         null);
             }
         }
+        if (!isSecrets && keys.isEmpty() && !options.containsKey("prefix")) {
+            throw new ImportException(
+                    location,
+                    "whoever can write to the store could set any property of the application",
+                    "add prefix=TEXT or key=KEY; an empty prefix= allows all properties",
+                    null);
+        }
         return new StoreImport(
                 location,
                 parts.group(1) != null,

@@ -49,6 +49,8 @@ public final class HopByHopHeaders {
                 listed.add(name.strip().toLowerCase(Locale.ROOT));
             }
         }
+        // A caller must not remove what the runtime adds to its request, such as its app id.
+        listed.removeIf(name -> name.startsWith("dapr-") || name.startsWith("inlay-"));
         return new HopByHopHeaders(listed);
     }
 

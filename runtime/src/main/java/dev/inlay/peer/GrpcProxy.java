@@ -91,6 +91,13 @@ public final class GrpcProxy extends HandlerRegistry {
                 .setType(MethodDescriptor.MethodType.UNKNOWN)
                 .setFullMethodName(methodName)
                 .build();
+        Status refusal = ProxiedMethods.refusalOf(methodName);
+        if (refusal != null) {
+            return ServerMethodDefinition.create(method, (call, _) -> {
+                call.close(refusal, new Metadata());
+                return new ServerCall.Listener<>() {};
+            });
+        }
         return ServerMethodDefinition.create(
                 method,
                 methodName.equals(REFLECTION)

@@ -36,7 +36,7 @@ public final class GrpcServer {
     private static final Duration TERMINATION_TIMEOUT = Duration.ofSeconds(2);
 
     /** The limit of daprd for the metadata of a call, in bytes. */
-    private static final int MAX_METADATA = 16 << 10;
+    private static final int MAX_METADATA = 64 << 10;
 
     private final String name;
     private final SocketAddress address;

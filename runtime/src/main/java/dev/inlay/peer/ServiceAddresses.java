@@ -34,7 +34,7 @@ public record ServiceAddresses(Mode mode, List<String> addresses) {
 
     /** Reads the value of an option: addresses separated by commas, {@code local}, or nothing for no service. */
     public static ServiceAddresses parse(String text) {
-        List<String> addresses = List.of(text.replace("\"", "").split(",")).stream()
+        List<String> addresses = List.of(text.replaceAll("[\"']", "").split(",")).stream()
                 .map(String::strip)
                 .filter(address -> !address.isEmpty())
                 .toList();

@@ -33,6 +33,9 @@ final class ServiceInvocationService extends ServiceInvocationGrpc.ServiceInvoca
     private static final Status INCOMPLETE_ACTOR_CALL =
             Status.INVALID_ARGUMENT.withDescription("the request has no message or no actor");
 
+    private static final Status OTHER_NAMESPACE =
+            Status.PERMISSION_DENIED.withDescription("actors cannot be called from another namespace");
+
     private final LocalApplication application;
     private final IncomingActorCalls actors;
     private final int maxBodySize;
@@ -78,6 +81,9 @@ final class ServiceInvocationService extends ServiceInvocationGrpc.ServiceInvoca
 
     /** Must be called in the gRPC context of the call. */
     Mono<InternalInvokeResponse> invokeActor(InternalInvokeRequest envelope) {
+        if (isFromOtherNamespace()) {
+            return Mono.error(new RejectedCallException(OTHER_NAMESPACE));
+        }
         InvokeRequest request = actorRequest(envelope);
         Actor actor = envelope.getActor();
         return request == null
@@ -93,7 +99,9 @@ final class ServiceInvocationService extends ServiceInvocationGrpc.ServiceInvoca
             return;
         }
         InvokeRequest request = actorRequest(envelope);
-        if (request == null) {
+        if (isFromOtherNamespace()) {
+            caller.onError(OTHER_NAMESPACE.asRuntimeException());
+        } else if (request == null) {
             caller.onError(INCOMPLETE_ACTOR_CALL.asRuntimeException());
         } else {
             Actor actor = envelope.getActor();
@@ -103,6 +111,12 @@ final class ServiceInvocationService extends ServiceInvocationGrpc.ServiceInvoca
                     caller,
                     error -> actorFailure(error).asRuntimeException());
         }
+    }
+
+    /** Access control does not apply to actors, so the namespace is their only boundary. */
+    private boolean isFromOtherNamespace() {
+        SpiffeId caller = AccessControlInterceptor.caller();
+        return caller != null && !caller.namespace().equals(application.app().namespaceOrDefault());
     }
 
     /** Null if the envelope is incomplete. */
@@ -127,6 +141,9 @@ final class ServiceInvocationService extends ServiceInvocationGrpc.ServiceInvoca
 
     /** Must be called in the gRPC context of the call. */
     Mono<Empty> remindActor(Reminder reminder) {
+        if (isFromOtherNamespace()) {
+            return Mono.error(new RejectedCallException(OTHER_NAMESPACE));
+        }
         ActorReminder due = ActorReminder.of(reminder);
         Mono<Void> delivered = actors instanceof RuntimeActorCalls runtime
                 ? runtime.remind(due, AccessControlInterceptor.callerApp())

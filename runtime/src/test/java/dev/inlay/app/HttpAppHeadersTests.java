@@ -93,4 +93,14 @@ class HttpAppHeadersTests {
     void anInvalidBinaryTraceContextIsIgnored(String bytes) {
         assertThat(forwarded("grpc-trace-bin", bytes)).isEmpty();
     }
+
+    @Test
+    void aCallerCannotRemoveTheHeadersOfTheRuntime() {
+        MessageHeaders headers = MessageHeaders.builder()
+                .set("Connection", "Dapr-Caller-App-Id")
+                .set("dapr-caller-app-id", "shop")
+                .build();
+
+        assertThat(HttpAppHeaders.of(headers).first("dapr-caller-app-id")).isEqualTo("shop");
+    }
 }

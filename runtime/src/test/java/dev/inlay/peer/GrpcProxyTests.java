@@ -278,4 +278,22 @@ class GrpcProxyTests {
                 .isEqualTo("the application's services");
         next(runtimes.app.calls);
     }
+
+    @ParameterizedTest
+    @CsvSource({
+        "dapr.proto.internals.v1.ServiceInvocation/CallActor, PERMISSION_DENIED",
+        "dapr.proto.runtime.v1.AppCallback/OnTopicEvent, PERMISSION_DENIED",
+        "dapr.proto.runtime.v1.AppCallbackAlpha/OnJobEventAlpha1, PERMISSION_DENIED",
+        "shop.Orders/../Cancel, INVALID_ARGUMENT",
+        "shop.Orders/%43ancel, INVALID_ARGUMENT",
+        "shop.Orders/Cancel/, INVALID_ARGUMENT"
+    })
+    void methods_that_would_evade_the_checks_of_the_callee_are_refused(String method, Status.Code code)
+            throws Exception {
+        assertThat(start(From.ANOTHER_RUNTIME.channel(), method, to("callee"))
+                        .unary("")
+                        .status()
+                        .getCode())
+                .isEqualTo(code);
+    }
 }

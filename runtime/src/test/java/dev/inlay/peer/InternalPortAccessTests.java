@@ -76,6 +76,22 @@ class InternalPortAccessTests {
     }
 
     @Test
+    void actorsAreClosedToOtherNamespaces() throws Exception {
+        TestIdentity server = TestIdentity.create();
+        TestIdentity foreign = TestIdentity.create(new SpiffeId("public", "other", "shop").toString());
+        PeerAddress address = serve(AccessControl.none(), server.trusting(foreign));
+        PeerTransport transport =
+                new PeerTransport(loops, foreign.trusting(server), 1 << 20, JsonCodec.standard(), TimeSource.system());
+        closers.push(transport::close);
+        RemoteActors actors = new RemoteActors(new AppIdentity("shop", ""), transport, JsonCodec.standard(), 1 << 20);
+
+        assertThatExceptionOfType(PeerException.class)
+                .isThrownBy(() -> actors.invoke(address, "callee", "Cart", "42", new InvokeRequest("", "PUT", "add"))
+                        .block(LIMIT))
+                .withMessageContaining("another namespace");
+    }
+
+    @Test
     void withoutTlsTheCallerIsNotAuthenticated() {
         PeerAddress address = serve((caller, operation, verb) -> caller == null, PeerCredentials.plaintext());
 

@@ -108,15 +108,16 @@ final class ActiveSubscription implements InternalSubscription, ComponentSubscri
         String prefix = TopicScopes.prefix(component);
         SubscribeRequest request = new SubscribeRequest(
                 prefix + subscription.topic(), "", subscription.metadata(), batchSize(broker), stopSignal);
+        TopicScopes scopes = TopicScopes.of(component);
+        MessageHandler permitted =
+                message -> internal == null && scopes.hidesFrom(context.app().appId(), message.topic())
+                        ? Mono.empty()
+                        : deliveries.publisher().cipher().receive(message, component, delivery::handle);
         return deliveries
                 .deadLetters(subscription)
                 .keep(broker, prefix)
-                .then(Mono.defer(() -> broker.subscribe(
-                        request,
-                        message -> deliveries
-                                .publisher()
-                                .cipher()
-                                .receive(withoutPrefix(message, prefix), component, delivery::handle))));
+                .then(Mono.defer(
+                        () -> broker.subscribe(request, message -> permitted.handle(withoutPrefix(message, prefix)))));
     }
 
     /** The runtime's own messages stay in order with a broker in memory, which does not redeliver: speed does not matter there. */

@@ -32,6 +32,9 @@ final class Delivery implements MessageBroker.MessageHandler {
 
     private static final DeliveryStatus OTHER_ROUTE = DeliveryStatus.unhandled(
             DeliveryStatus.Kind.UNREAD, "only another version of the application has a route for it");
+    private static final DeliveryStatus UNKNOWN_ROUTE = DeliveryStatus.unhandled(
+            DeliveryStatus.Kind.OF_OTHER_VERSION,
+            "no route matches, and the routes of other instances are unknown (cure: a default route that ignores such events)");
     private static final String HAS_ROUTE = "which has a route for them";
     private static final Duration HAND_BACK_LOG_INTERVAL = Duration.ofMinutes(1);
 
@@ -144,11 +147,10 @@ final class Delivery implements MessageBroker.MessageHandler {
             if (contract != null && others.hasOnlyMatch(event) && peers.redelivers(subscription)) {
                 return notSent(message, event.trace(), handBack(message, HAS_ROUTE));
             } else if (others.hasOnlyRoute(event)) {
-                if (peers.redelivers(subscription)) {
-                    return notSent(message, event.trace(), handBack(message, HAS_ROUTE));
-                } else if (isOfListeners) {
-                    return notSent(message, event.trace(), Mono.just(OTHER_ROUTE));
-                }
+                return notSent(
+                        message,
+                        event.trace(),
+                        peers.redelivers(subscription) ? handBack(message, HAS_ROUTE) : Mono.just(OTHER_ROUTE));
             }
             path = route(message, event);
         } catch (CodecException unreadable) {
@@ -165,7 +167,10 @@ final class Delivery implements MessageBroker.MessageHandler {
 
     private DeliveryStatus withoutRoute(EventEnvelope event) {
         DeliveryStatus kept = contract == null ? null : contract.withoutRoute(event);
-        return kept == null ? NO_ROUTE : kept;
+        if (kept != null) {
+            return kept;
+        }
+        return deadLetters.isEnabled() || peers.knowsAllRules(subscription) ? NO_ROUTE : UNKNOWN_ROUTE;
     }
 
     /** Logs now and then, because later events can wait behind this one until the instance stops. */

@@ -20,6 +20,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -36,6 +37,11 @@ final class EventEnvelope {
     static final String RAW_PAYLOAD = "rawPayload";
     static final String TRACE_PARENT = "traceparent";
     static final String TRACE_STATE = "tracestate";
+
+    static final String BAGGAGE = "baggage";
+
+    /** Below the limit that servers have for all headers together. */
+    private static final Pattern TRACE_VALUE = Pattern.compile("[!-~][ -~]{0,2047}");
 
     private static final String TRACE_ID = "traceid";
     private static final String EXPIRATION = "expiration";
@@ -258,9 +264,10 @@ final class EventEnvelope {
             set(TRACE_ID, parent);
             set(TRACE_PARENT, parent);
         }
-        String state = metadata.get(TRACE_STATE);
-        if (state != null) {
-            setDefault(TRACE_STATE, state);
+        for (String name : List.of(TRACE_STATE, BAGGAGE)) {
+            if (metadata.get(name) instanceof String value) {
+                setDefault(name, value);
+            }
         }
     }
 
@@ -270,6 +277,9 @@ final class EventEnvelope {
         setDefault(TRACE_PARENT, parent);
         String state = trace.first(TRACE_STATE);
         setDefault(TRACE_STATE, state == null ? "" : state);
+        if (trace.first(BAGGAGE) instanceof String baggage) {
+            setDefault(BAGGAGE, baggage);
+        }
     }
 
     /**
@@ -300,9 +310,10 @@ final class EventEnvelope {
         String parent = TraceHeaders.traceParent(trace);
         metadata.put(TRACE_ID, parent);
         metadata.put(TRACE_PARENT, parent);
-        String state = trace.first(TRACE_STATE);
-        if (state != null) {
-            metadata.put(TRACE_STATE, state);
+        for (String name : List.of(TRACE_STATE, BAGGAGE)) {
+            if (trace.first(name) instanceof String value) {
+                metadata.put(name, value);
+            }
         }
     }
 
@@ -369,7 +380,17 @@ final class EventEnvelope {
     MessageHeaders trace() {
         String parent = text(TRACE_PARENT);
         String id = parent == null || parent.isEmpty() ? text(TRACE_ID) : parent;
-        return id == null || id.isEmpty() ? MessageHeaders.empty() : MessageHeaders.of(TRACE_PARENT, id);
+        if (id == null || id.isEmpty()) {
+            return MessageHeaders.empty();
+        }
+        MessageHeaders.Builder trace = MessageHeaders.builder().add(TRACE_PARENT, id);
+        for (String name : List.of(TRACE_STATE, BAGGAGE)) {
+            // Any publisher can write the attribute, and a value that is no header would fail each delivery.
+            if (text(name) instanceof String value && TRACE_VALUE.matcher(value).matches()) {
+                trace.add(name, value);
+            }
+        }
+        return trace.build();
     }
 
     /**

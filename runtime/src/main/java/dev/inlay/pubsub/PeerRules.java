@@ -25,6 +25,9 @@ import reactor.core.publisher.Mono;
  */
 final class PeerRules implements RuleDirectory.User {
 
+    /** Their subscribers are in one process, or share a contract. */
+    private static final Set<String> LOCAL_BROKERS = Set.of("pubsub.in-memory", "pubsub.sqlite");
+
     private final BlockContext context;
     private volatile RuleDirectory directory = RuleDirectory.NONE;
 
@@ -92,6 +95,13 @@ final class PeerRules implements RuleDirectory.User {
         String topic = topicKey(subscription);
         return (keys.contains(key(subscription)) || keys.stream().noneMatch(key -> key.startsWith(topic)))
                 && redelivers(subscription);
+    }
+
+    /** Whether no instance with unknown rules can share the consumer group. */
+    boolean knowsAllRules(Subscription subscription) {
+        ComponentHandle<MessageBroker> broker = broker(subscription);
+        return directory.knowsAllInstances()
+                || (broker != null && LOCAL_BROKERS.contains(broker.context().type()));
     }
 
     /** Another broker would discard the event, which a dead letter topic can still keep. */

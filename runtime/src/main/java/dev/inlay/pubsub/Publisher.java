@@ -148,7 +148,14 @@ final class Publisher implements EventContext {
     private Mono<MessageHeaders> traceOf(PublishRequest request) {
         return request.trace().contains(EventEnvelope.TRACE_PARENT)
                 ? Mono.just(request.trace())
-                : telemetry.traceHeaders();
+                : telemetry.traceHeaders().map(Publisher::withoutBaggage);
+    }
+
+    /** An application names the baggage that is stored with its events. */
+    private static MessageHeaders withoutBaggage(MessageHeaders trace) {
+        return trace.contains(EventEnvelope.BAGGAGE)
+                ? trace.toBuilder().remove(EventEnvelope.BAGGAGE).build()
+                : trace;
     }
 
     /** Publishes bytes as they are, as for dead letters. */

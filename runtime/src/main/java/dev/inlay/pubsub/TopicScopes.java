@@ -42,6 +42,12 @@ record TopicScopes(
         check(subscription, pubsub, appId, topic);
     }
 
+    /** Whether a subscription with wildcards must not deliver the messages of this topic. */
+    boolean hidesFrom(String appId, String topic) {
+        return isProtected.contains(topic)
+                && !subscription.getOrDefault(appId, Set.of()).contains(topic);
+    }
+
     private void check(Map<String, Set<String>> scopes, String pubsub, String appId, String topic) {
         if (!allows(scopes, appId, topic)) {
             throw PubsubErrors.forbidden(pubsub, topic, appId);

@@ -287,4 +287,38 @@ class PubsubBlockTests extends PubsubFixture {
                 .isThrownBy(() -> preparation.prepare(forbidden).block(LIMIT))
                 .matches(error -> error.code() == PubsubError.FORBIDDEN);
     }
+
+    @Test
+    void a_wildcard_does_not_deliver_a_protected_topic() throws IOException {
+        start(
+                "{name: protectedTopics, value: payments}, {name: publishingScopes, value: 'app=payments,orders'}",
+                SUBSCRIPTION.replace("topic: orders", "topic: '#'").replace("deadLetterTopic: rejected", ""));
+
+        publish("payments", "card", PublishOptions.DEFAULT);
+        publish("orders", "bread", PublishOptions.DEFAULT);
+
+        await().atMost(LIMIT).until(() -> requests.stream().anyMatch(request -> request.contains("bread")));
+        assertThat(requests).hasSize(1);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"true", "false"})
+    void the_baggage_of_a_request_reaches_the_subscriber(String isRaw) throws IOException {
+        start("", "");
+        MessageHeaders trace = MessageHeaders.builder()
+                .add("traceparent", "00-4bf92f3577b34da6a3ce929d0e0e4736-00f067aa0ba902b7-01")
+                .add("tracestate", "vendor=value")
+                .add("baggage", "tenant=north")
+                .build();
+
+        runtime()
+                .client(RawPublishClient.class)
+                .publish(new PublishRequest(
+                        "pubsub", "orders", new byte[] {'1'}, "text/plain", Map.of("rawPayload", isRaw), trace))
+                .block(LIMIT);
+
+        assertThat(EventEnvelope.received(published.get(0), "pubsub", Boolean.parseBoolean(isRaw))
+                        .trace())
+                .isEqualTo(trace);
+    }
 }

@@ -221,8 +221,9 @@ abstract class PubsubFixture implements ComponentFactory, AppChannel {
 
             @Override
             public Mono<Void> subscribe(SubscribeRequest request, MessageHandler handler) {
-                Flux<BrokerMessage> ofTopic =
-                        messages.asFlux().filter(message -> message.topic().equals(request.topic()));
+                Flux<BrokerMessage> ofTopic = messages.asFlux()
+                        .filter(message ->
+                                request.topic().equals("#") || message.topic().equals(request.topic()));
                 return ofTopic.takeUntilOther(request.stop())
                         .flatMap(message -> handler.handle(message).onErrorComplete())
                         .then()

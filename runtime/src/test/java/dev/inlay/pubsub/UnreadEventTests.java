@@ -44,6 +44,8 @@ class UnreadEventTests extends PubsubFixture implements RuleDirectory {
 
     private static final int MAX_MESSAGE = 1 << 20;
 
+    private volatile boolean knowsAllInstances = true;
+
     enum Method {
         CARD
     }
@@ -183,6 +185,11 @@ class UnreadEventTests extends PubsubFixture implements RuleDirectory {
     @Override
     public Mono<Void> advertise(Map<String, Set<String>> rules) {
         return Mono.empty();
+    }
+
+    @Override
+    public boolean knowsAllInstances() {
+        return knowsAllInstances;
     }
 
     @Override
@@ -446,6 +453,17 @@ class UnreadEventTests extends PubsubFixture implements RuleDirectory {
         assertThat(published).isEmpty();
 
         delivery(WALLET).block(LIMIT);
+        assertThat(topics()).containsExactly(OwnDeadLetters.TOPIC);
+    }
+
+    @Test
+    void anEventWithoutARouteIsKeptIfTheRoutesOfOtherInstancesAreUnknown() throws IOException {
+        knowsAllInstances = false;
+        match = "event.data.method == \"CARD\"";
+        start("", "");
+
+        delivery(WALLET).block(LIMIT);
+
         assertThat(topics()).containsExactly(OwnDeadLetters.TOPIC);
     }
 }

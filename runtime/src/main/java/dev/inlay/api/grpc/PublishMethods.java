@@ -57,7 +57,7 @@ final class PublishMethods implements GrpcBlock {
     private static <Q, A> ServerCallHandler<Q, A> traced(
             UnaryHandlers handlers, BiFunction<Q, MessageHeaders, Mono<A>> method) {
         return (call, metadata) -> {
-            MessageHeaders trace = TracingInterceptor.traceHeaders(metadata);
+            MessageHeaders trace = TracingInterceptor.traceAndBaggage(metadata);
             return handlers.of((Q request) -> method.apply(request, trace)).startCall(call, metadata);
         };
     }

@@ -80,6 +80,13 @@ record TracingInterceptor(Telemetry telemetry) implements ServerInterceptor {
         return headers.build();
     }
 
+    /** The same with the baggage, for a call whose metadata are not passed on. */
+    static MessageHeaders traceAndBaggage(Metadata metadata) {
+        MessageHeaders.Builder headers = traceHeaders(metadata).toBuilder();
+        add(headers, BAGGAGE, metadata.get(key(BAGGAGE)));
+        return headers.build();
+    }
+
     private static void add(MessageHeaders.Builder headers, String name, @Nullable String value) {
         if (value != null) {
             headers.add(name, value);

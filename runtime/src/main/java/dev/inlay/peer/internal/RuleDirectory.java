@@ -21,6 +21,11 @@ public interface RuleDirectory {
         public Map<String, Set<String>> ofOthers() {
             return Map.of();
         }
+
+        @Override
+        public boolean knowsAllInstances() {
+            return false;
+        }
     };
 
     /**
@@ -35,6 +40,11 @@ public interface RuleDirectory {
      * members change, so that callers can cache.
      */
     Map<String, Set<String>> ofOthers();
+
+    /** If not, an instance that {@link #ofOthers} lacks may have a route for any event. */
+    default boolean knowsAllInstances() {
+        return true;
+    }
 
     /** The client of a building block that needs the directory. */
     interface User {

@@ -138,6 +138,12 @@ public final class SchedulerRules implements RuleDirectory, RuleStream.Listener 
         }
     }
 
+    /** Dapr's scheduler never answers. */
+    @Override
+    public synchronized boolean knowsAllInstances() {
+        return !ruleSetsByCall.isEmpty();
+    }
+
     @Override
     public Map<String, Set<String>> ofOthers() {
         Map<String, Set<String>> everything = assumed;

@@ -43,7 +43,7 @@ public final class ActiveRun implements JobContext {
     private final TimeSource time;
     private final Instant arrived;
     private final RunLog log = new RunLog();
-    private final Successors successors = new Successors();
+    private final PendingSuccessor successor = new PendingSuccessor();
     private final String id =
             HexFormat.of().toHexDigits(ThreadLocalRandom.current().nextLong());
 
@@ -190,8 +190,8 @@ public final class ActiveRun implements JobContext {
         return isCommitted() || (run != null && !run.transactions().isEmpty());
     }
 
-    Successors successors() {
-        return successors;
+    PendingSuccessor successor() {
+        return successor;
     }
 
     boolean hasWaitedSince(Instant limit) {

@@ -19,14 +19,17 @@ public final class OwnKeys {
             return call;
         }
         Mono<Void> successor = Mono.defer(() -> {
-            Mono<Void> write = run.successors().end();
+            Mono<Void> write = run.successor().end();
             return run.isCancelledByUser() ? Mono.empty() : write;
         });
         // In the context, because a method may have left its thread.
         return call.contextWrite(context -> context.put(ActiveRun.class, run))
                 .onErrorResume(
                         error -> !(error instanceof RunAbortedException),
-                        error -> successor.onErrorComplete().then(Mono.error(error)))
+                        error -> successor
+                                .doOnError(error::addSuppressed)
+                                .onErrorComplete()
+                                .then(Mono.error(error)))
                 .then(successor);
     }
 
@@ -40,7 +43,7 @@ public final class OwnKeys {
         return runOf(task, caller) == null ? OnDuplicate.DROP : OnDuplicate.RUN_AGAIN;
     }
 
-    /** Returns whether the write is left to the end of the caller's run; see {@link Successors}. Only on the thread of that caller. */
+    /** Returns whether the write is left to the end of the caller's run; see {@link PendingSuccessor}. Only on the thread of that caller. */
     public static boolean holdBack(Job task, ContextView caller, Mono<?> write) {
         OnDuplicate choice = TaskData.onDuplicateOf(task.data().type());
         ActiveRun run = choice == OnDuplicate.DROP ? null : runOf(task.key().name(), caller);
@@ -48,6 +51,6 @@ public final class OwnKeys {
         return run != null
                 && run.canBeFollowed()
                 && !run.hasTransaction()
-                && run.successors().holdBack(choice, write);
+                && run.successor().holdBack(choice, write);
     }
 }

@@ -8,7 +8,7 @@ import reactor.core.publisher.Mono;
  * Holds back the task that a running task enqueues under its own key, until the method has ended. The successor overwrites the row of the
  * running task, which a crash would then not repeat. Thread-safe.
  */
-final class Successors {
+final class PendingSuccessor {
 
     private @Nullable Mono<?> pending;
     private boolean hasEnded;

@@ -53,12 +53,14 @@ final class PolicyMeters implements PolicyListener {
             @Override
             public void activated(Kind kind, String status) {
                 activated.increment(labels(kind, status));
+                if (kind == Kind.CIRCUIT_BREAKER) {
+                    recordState(status);
+                }
             }
 
             /**
              * A circuit breaker has four series, one for each state; that of the current state is 1. The current state
-             * is the one that the last operation found, as in Dapr. So dashboards and alerts also see the half-open
-             * state, which can end with a single success.
+             * is the one that the last operation found or left, as in Dapr.
              */
             private void recordState(String status) {
                 for (String state : BREAKER_STATES) {

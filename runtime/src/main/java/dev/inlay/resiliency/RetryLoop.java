@@ -114,7 +114,8 @@ final class RetryLoop<T> extends reactor.util.retry.Retry {
         if (failure instanceof FailedValueException failed) {
             return outcomes.isRetryable(failed) && settings.matches(failed.status());
         }
-        return outcomes.isRetryable(failure) && settings.matches(outcomes.statusOf(failure));
+        return outcomes.isRetryable(failure)
+                && settings.matches(ComponentStatusException.statusOf(failure, outcomes, settings));
     }
 
     private boolean exceedsMaxElapsed(long delayMillis) {

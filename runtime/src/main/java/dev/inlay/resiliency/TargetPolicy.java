@@ -116,7 +116,9 @@ record TargetPolicy(
     }
 
     private boolean isFailureOfTarget(Throwable error, Outcomes<?> outcomes) {
-        StatusCode status = error instanceof FailedValueException failed ? failed.status() : outcomes.statusOf(error);
+        StatusCode status = error instanceof FailedValueException failed
+                ? failed.status()
+                : ComponentStatusException.statusOf(error, outcomes, retry == null ? null : retry.settings());
         if (status == null) {
             return true;
         } else if (retry == null || !retry.settings().hasListFor(status)) {

@@ -335,8 +335,8 @@ class DaprMetricsTests {
                         "dapr_resiliency_loaded{app_id=\"a\",name=\"r\",namespace=\"\"} 1\n",
                         "dapr_resiliency_count" + labels + "status=\"closed\",target=\"app_b\"} 1\n",
                         "dapr_resiliency_activations_total" + labels + "status=\"open\",target=\"app_b\"} 1\n",
-                        "dapr_resiliency_cb_state" + labels + "status=\"closed\",target=\"app_b\"} 1\n",
-                        "dapr_resiliency_cb_state" + labels + "status=\"open\",target=\"app_b\"} 0\n");
+                        "dapr_resiliency_cb_state" + labels + "status=\"closed\",target=\"app_b\"} 0\n",
+                        "dapr_resiliency_cb_state" + labels + "status=\"open\",target=\"app_b\"} 1\n");
 
         target.applied(PolicyListener.Kind.CIRCUIT_BREAKER, "open");
 

@@ -12,6 +12,7 @@ import io.github.resilience4j.retry.Retry;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.atomic.AtomicInteger;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -85,8 +86,9 @@ class RetryTests {
         fixture.advance(Duration.ofMinutes(1));
 
         assertThat(call.attempts).hasValue(3);
-        assertThat(outcome.errors).singleElement().satisfies(error -> assertThat(error)
-                .hasMessage("failure 3"));
+        assertThat(outcome.errors)
+                .singleElement()
+                .satisfies(error -> assertThat(error).hasMessage("failure 3"));
     }
 
     @Test
@@ -185,8 +187,9 @@ class RetryTests {
 
         Outcome<String> outcome = fixture.run(orders(fixture), call, outcomes);
 
-        assertThat(outcome.errors).singleElement().satisfies(error -> assertThat(error)
-                .hasMessage("failure 1"));
+        assertThat(outcome.errors)
+                .singleElement()
+                .satisfies(error -> assertThat(error).hasMessage("failure 1"));
     }
 
     @Test
@@ -255,5 +258,30 @@ class RetryTests {
                 .containsExactly(
                         "endpoint[orders, orders:neworder] failed and is tried again in 1.5s",
                         "endpoint[orders, orders:neworder] succeeded at attempt 2");
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "httpStatusCodes: '500-599', 14, 503, 3",
+        "httpStatusCodes: '500-599', 9, 400, 1",
+        "gRPCStatusCodes: '9', 9, 400, 3",
+        "gRPCStatusCodes: '9', 14, 503, 1",
+        "'', 9, 400, 3"
+    })
+    void eitherListAppliesToTheStatusOfAComponent(String matching, int grpc, int http, int attempts) {
+        ResiliencyFixture fixture = app("{duration: 1s, maxRetries: 2, matching: {%s}}".formatted(matching));
+        AtomicInteger calls = new AtomicInteger();
+
+        orders(fixture)
+                .run(() -> Mono.error(() -> {
+                    calls.incrementAndGet();
+                    return new IllegalStateException(
+                            new ComponentStatusException(grpc, http, new Exception("refused")));
+                }))
+                .onErrorComplete()
+                .subscribe();
+        fixture.advance(Duration.ofSeconds(5));
+
+        assertThat(calls).hasValue(attempts);
     }
 }

@@ -37,6 +37,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.concurrent.BlockingQueue;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterEach;
@@ -92,6 +93,7 @@ class ActorStreamTests {
         private final Sinks.Many<SubscribeActorEventsRequestAlpha1> responses =
                 Sinks.many().unicast().onBackpressureBuffer();
         private final BlockingQueue<SubscribeActorEventsResponseAlpha1> received = new LinkedBlockingQueue<>();
+        private final CompletableFuture<Void> end = new CompletableFuture<>();
         private final Disposable stream;
 
         CounterApplication() throws InterruptedException {
@@ -100,7 +102,7 @@ class ActorStreamTests {
                             .addEntities(TYPE)));
             stream = ReactiveCalls.bidirectional(
                             channel, DaprGrpc.getSubscribeActorEventsAlpha1Method(), responses.asFlux())
-                    .subscribe(this::receive, error -> {});
+                    .subscribe(this::receive, end::completeExceptionally, () -> end.complete(null));
             next(ResponseTypeCase.INITIAL_RESPONSE);
         }
 
@@ -267,5 +269,14 @@ class ActorStreamTests {
 
         new CounterApplication();
         assertThat(invoke("count", "1")).isEqualTo("2");
+    }
+
+    @Test
+    void theStopEndsAnOpenStreamInsteadOfWaitingForIt() throws InterruptedException {
+        CounterApplication application = new CounterApplication();
+
+        sidecar.stop().block(LIMIT);
+
+        assertThat(application.end).succeedsWithin(LIMIT);
     }
 }

@@ -57,6 +57,8 @@ import io.grpc.Metadata;
 import io.grpc.ServerCallHandler;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 import reactor.core.publisher.Mono;
@@ -71,6 +73,7 @@ final class ActorMethods implements GrpcBlock {
     private final RawActorClient actors;
     private final ActorRegistry registry;
     private final MetadataClient metadata;
+    private final Set<ActorStream> streams = ConcurrentHashMap.newKeySet();
 
     ActorMethods(ApiBackend backend) {
         this.actors = backend.client(RawActorClient.class);
@@ -80,6 +83,8 @@ final class ActorMethods implements GrpcBlock {
 
     @Override
     public void addTo(DaprServiceBuilder methods, UnaryHandlers handlers) {
+        // The actors have been deactivated by then, and the application would keep its stream open.
+        methods.beforeStop(() -> streams.forEach(ActorStream::stop));
         ApiGroup group = new ApiGroup("actors", "v1.0");
         Empty empty = Empty.getDefaultInstance();
         methods.add(
@@ -108,7 +113,7 @@ final class ActorMethods implements GrpcBlock {
                 .add(
                         new ApiGroup("actors", "v1.0-alpha1"),
                         DaprGrpc.getSubscribeActorEventsAlpha1Method(),
-                        ActorStream.handler(registry, this::canHostByStream));
+                        ActorStream.handler(registry, this::canHostByStream, streams));
     }
 
     /** A handler that gets the metadata by which a call names the turn that it comes from. */

@@ -16,6 +16,7 @@ import io.grpc.stub.ServerCalls;
 import io.grpc.stub.StreamObserver;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
@@ -30,26 +31,32 @@ final class ActorStream implements StreamObserver<SubscribeActorEventsRequestAlp
 
     private final ActorRegistry registry;
     private final boolean isAllowed;
+    private final Set<ActorStream> open;
     private final ServerCallStreamObserver<SubscribeActorEventsResponseAlpha1> application;
     private final Disposable.Swap registration = Disposables.swap();
     private final AtomicBoolean isEnded = new AtomicBoolean();
-    private @Nullable StreamActorHost host;
+    private volatile @Nullable StreamActorHost host;
 
     private ActorStream(
             ActorRegistry registry,
             boolean isAllowed,
+            Set<ActorStream> open,
             ServerCallStreamObserver<SubscribeActorEventsResponseAlpha1> application) {
         this.registry = registry;
         this.isAllowed = isAllowed;
         this.application = application;
+        this.open = open;
+        open.add(this);
         application.setOnCancelHandler(this::end);
+        // gRPC itself closes a call whose message cannot be read.
+        application.setOnCloseHandler(this::end);
     }
 
     /** @param isAllowed false for an application that speaks HTTP: it hosts its actors there */
     static ServerCallHandler<SubscribeActorEventsRequestAlpha1, SubscribeActorEventsResponseAlpha1> handler(
-            ActorRegistry registry, BooleanSupplier isAllowed) {
+            ActorRegistry registry, BooleanSupplier isAllowed, Set<ActorStream> open) {
         return ServerCalls.asyncBidiStreamingCall(application -> new ActorStream(
-                registry, isAllowed.getAsBoolean(), (ServerCallStreamObserver<SubscribeActorEventsResponseAlpha1>)
+                registry, isAllowed.getAsBoolean(), open, (ServerCallStreamObserver<SubscribeActorEventsResponseAlpha1>)
                         application));
     }
 
@@ -75,8 +82,7 @@ final class ActorStream implements StreamObserver<SubscribeActorEventsRequestAlp
     }
 
     private void reject(Status reason) {
-        if (!isEnded.get()) {
-            end();
+        if (end()) {
             application.onError(reason.asRuntimeException());
         }
     }
@@ -95,19 +101,34 @@ final class ActorStream implements StreamObserver<SubscribeActorEventsRequestAlp
 
     @Override
     public void onCompleted() {
-        if (!isEnded.get()) {
-            end();
-            application.onCompleted();
+        if (end()) {
+            // The server's stop calls this beside a send.
+            synchronized (this) {
+                application.onCompleted();
+            }
         }
     }
 
-    private void end() {
-        if (isEnded.compareAndSet(false, true)) {
-            if (host != null) {
-                host.close();
-            }
-            registration.dispose();
+    /** Ends the stream because the server stops. */
+    void stop() {
+        try {
+            onCompleted();
+        } catch (IllegalStateException closedByGrpc) {
+            // Its handler has not run yet.
         }
+    }
+
+    /** Returns false if the stream had ended. */
+    private boolean end() {
+        if (!isEnded.compareAndSet(false, true)) {
+            return false;
+        }
+        open.remove(this);
+        if (host instanceof StreamActorHost current) {
+            current.close();
+        }
+        registration.dispose();
+        return true;
     }
 
     private static List<ActorType> types(SubscribeActorEventsRequestInitialAlpha1 request) {

@@ -17,6 +17,7 @@ import java.util.Map;
 /** Builds the gRPC service {@code Dapr} from the methods of the building blocks. Not thread-safe. */
 final class DaprServiceBuilder {
 
+    private final List<Runnable> stopActions = new ArrayList<>();
     private final List<ServerMethodDefinition<?, ?>> methods = new ArrayList<>();
     private final Map<String, ApiGroup> groups = new HashMap<>();
 
@@ -52,5 +53,14 @@ final class DaprServiceBuilder {
         ServerServiceDefinition.Builder service = ServerServiceDefinition.builder(descriptor.build());
         methods.forEach(service::addMethod);
         return service.build();
+    }
+
+    /** Registers what ends the streams for which the server must not wait when it stops. */
+    void beforeStop(Runnable action) {
+        stopActions.add(action);
+    }
+
+    void endStreams() {
+        stopActions.forEach(Runnable::run);
     }
 }

@@ -135,6 +135,7 @@ public final class GrpcApiServer implements ApiServer {
     @Override
     public Mono<Void> stop(Duration gracePeriod) {
         return Mono.defer(() -> {
+            methods.endStreams();
             List<GrpcServer> open = List.copyOf(listeners);
             listeners.clear();
             addresses.clear();

@@ -168,6 +168,7 @@ final class StreamActorHost implements ActorHost {
                         .setDueTime(trigger.dueTime())
                         .setPeriod(trigger.period())
                         .setCallback(trigger.callback());
+        trigger.headers().forEach((name, values) -> timer.putMetadata(name, values.getFirst()));
         return trigger.data().isPresent() ? timer.setData(JobMessages.data(trigger.data())) : timer;
     }
 
@@ -181,6 +182,7 @@ final class StreamActorHost implements ActorHost {
                         .setName(trigger.name())
                         .setDueTime(trigger.dueTime())
                         .setPeriod(trigger.period());
+        trigger.headers().forEach((name, values) -> reminder.putMetadata(name, values.getFirst()));
         return trigger.data().isPresent() ? reminder.setData(JobMessages.data(trigger.data())) : reminder;
     }
 

@@ -15,7 +15,6 @@ import dev.inlay.message.MessageHeaders;
 import dev.inlay.telemetry.TraceHeaders;
 import java.io.IOException;
 import java.util.List;
-import java.util.Locale;
 import java.util.Objects;
 import java.util.regex.Pattern;
 import reactor.core.publisher.Mono;
@@ -73,15 +72,14 @@ final class InvokeEndpoint implements HttpBlock {
         }
     }
 
-    /** Other upgrades, as to h2c, are offers: their clients go on without them. */
+    /** Only a handshake is refused. Other upgrades, as to h2c, are offers: their clients go on without them. */
     private static void refuseWebSocket(MessageHeaders headers) {
-        for (String protocols : headers.all("upgrade")) {
-            if (protocols.toLowerCase(Locale.ROOT).contains("websocket")) {
-                throw InlayException.of(
-                        CommonError.BAD_REQUEST,
-                        "service invocation cannot pass a WebSocket (expected: a direct connection to the application,"
-                                + " or a streamed response such as server-sent events)");
-            }
+        if (!headers.all("sec-websocket-key").isEmpty()
+                && !headers.all("upgrade").isEmpty()) {
+            throw InlayException.of(
+                    CommonError.BAD_REQUEST,
+                    "service invocation cannot pass a WebSocket (expected: a direct connection to the application,"
+                            + " or a streamed response such as server-sent events)");
         }
     }
 

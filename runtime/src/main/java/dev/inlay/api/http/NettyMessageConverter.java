@@ -124,9 +124,12 @@ final class NettyMessageConverter {
     /**
      * Writes status and headers of a response into {@code out}, and returns the body to send.
      *
-     * @throws IllegalArgumentException if a header is invalid
+     * @throws IllegalArgumentException if the status or a header is invalid
      */
     static MessageBody write(HttpRequest in, InvokeResponse response, HttpResponse out) {
+        if (response.status() < 100 || response.status() > 999) {
+            throw new IllegalArgumentException("invalid status code: " + response.status());
+        }
         HttpHeaders fields = out.headers();
         HopByHopHeaders connectionHeaders =
                 HopByHopHeaders.of(response.headers().all("connection"));

@@ -50,9 +50,9 @@ final class StateResponses {
         }));
     }
 
-    /** The results of a query; status 204 if there are none. */
+    /** The results of a query; status 204 if there are none, and no further page. */
     static InvokeResponse found(StateQueryResult result) {
-        if (result.items().isEmpty()) {
+        if (result.items().isEmpty() && result.token() == null) {
             return Responses.NO_CONTENT;
         }
         return Responses.json(200, Json.write(json -> {

@@ -33,7 +33,11 @@ final class AccessPolicies {
             List<Fault> faults = new ArrayList<>();
             AccessPolicy policy = new AccessPolicy(resource, faults);
             if (!faults.isEmpty()) {
-                LOG.error("WorkflowAccessPolicy \"{}\" failed validation, skipping: {}", resource.name(), faults);
+                LOG.error(
+                        "WorkflowAccessPolicy \"{}\" failed validation, {}: {}",
+                        resource.name(),
+                        inForce.containsKey(resource.name()) ? "so its former version applies" : "so it allows nothing",
+                        faults);
                 policy = inForce.getOrDefault(resource.name(), policy);
             }
             valid.put(resource.name(), policy);

@@ -57,13 +57,15 @@ class HttpApiServerTests {
                 .toList();
         assertThat(addresses).hasSize(2);
         assertThat(addresses.get(1).getPort()).isEqualTo(addresses.get(0).getPort());
-        assertThat(addresses).allSatisfy(address -> assertThat(reactor.netty.http.client.HttpClient.create()
-                        .remoteAddress(() -> address)
-                        .get()
-                        .uri("/v1.0/healthz")
-                        .response()
-                        .block(ApiServerFixture.LIMIT))
-                .satisfies(response -> assertThat(response.status().code()).isEqualTo(204)));
+        assertThat(addresses)
+                .allSatisfy(address -> assertThat(reactor.netty.http.client.HttpClient.create()
+                                .remoteAddress(() -> address)
+                                .get()
+                                .uri("/v1.0/healthz")
+                                .response()
+                                .block(ApiServerFixture.LIMIT))
+                        .satisfies(
+                                response -> assertThat(response.status().code()).isEqualTo(204)));
     }
 
     @Test
@@ -197,7 +199,7 @@ class HttpApiServerTests {
         try (Socket socket = api.connect()) {
             ApiServerFixture.write(
                     socket,
-                    "GET /v1.0/invoke/x/method/y HTTP/1.1\r\nHost: x\r\nConnection: Upgrade\r\nUpgrade: WebSocket\r\n\r\n");
+                    "GET /v1.0/invoke/x/method/y HTTP/1.1\r\nHost: x\r\nConnection: Upgrade\r\nUpgrade: WebSocket\r\nSec-WebSocket-Key: a2V5\r\n\r\n");
             ApiServerFixture.readUntil(socket, "cannot pass a WebSocket");
         }
     }
@@ -266,8 +268,9 @@ class HttpApiServerTests {
         AtomicReference<List<MessageFilter>> pipeline = new AtomicReference<>(List.of(recording(seen, "a")));
         ApiOptions options =
                 new ApiOptions(List.of("127.0.0.1"), 0, 0, null, "", null, "token", "*", 1024, 4096, false);
-        api.start(options, builder -> builder.filters(List.of(recording(seen, "before")))
-                .httpPipeline(pipeline::get));
+        api.start(
+                options,
+                builder -> builder.filters(List.of(recording(seen, "before"))).httpPipeline(pipeline::get));
 
         assertThat(api.get("/v1.0//invoke/./x/method/y")).isEqualTo("invalid api token\n");
         assertThat(seen).containsExactly("before v1.0/invoke/x/method/y");

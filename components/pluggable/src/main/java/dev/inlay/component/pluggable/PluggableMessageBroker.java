@@ -63,6 +63,6 @@ final class PluggableMessageBroker extends PluggableComponent implements Message
                 .putAllMetadata(request.metadata())
                 .build();
         return process.call(channel -> TopicStream.open(
-                channel, subscribed, request.stop(), handler, context.time().scheduler()));
+                channel, subscribed, request, handler, context.time().scheduler()));
     }
 }

@@ -4,11 +4,13 @@ import dev.inlay.component.InvalidComponentException;
 import dev.inlay.error.CommonError;
 import dev.inlay.error.InlayException;
 import dev.inlay.message.GrpcOutcome;
+import dev.inlay.resiliency.ComponentStatusException;
 import io.grpc.Status;
 import io.grpc.Status.Code;
 import io.grpc.StatusRuntimeException;
 import java.io.IOException;
 import java.net.ConnectException;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /** Translates the failures of gRPC into those that the runtime knows from other components. */
@@ -47,10 +49,13 @@ final class ProcessFailures {
             return failure;
         }
         Status status = refused.getStatus();
+        int code = status.getCode().value();
+        Throwable cause =
+                new ComponentStatusException(code, new GrpcOutcome(code, "", List.of()).httpStatus(), refused);
         return status.getCode() == Code.UNAVAILABLE
                 ? new IOException(
-                        "the component behind the socket " + socket + " is not available: " + reason(status), refused)
-                : described(status, refused);
+                        "the component behind the socket " + socket + " is not available: " + reason(status), cause)
+                : described(status, cause);
     }
 
     private static Throwable withCause(Throwable failure, Throwable cause) {

@@ -8,6 +8,7 @@ import dev.inlay.protocol.components.v1.PullMessagesResponse;
 import dev.inlay.protocol.components.v1.Topic;
 import dev.inlay.pubsub.BrokerMessage;
 import dev.inlay.pubsub.MessageBroker.MessageHandler;
+import dev.inlay.pubsub.SubscribeRequest;
 import io.grpc.Channel;
 import reactor.core.publisher.Mono;
 import reactor.core.scheduler.Scheduler;
@@ -25,15 +26,17 @@ final class TopicStream {
     }
 
     /** Subscribes to a topic. Ends when the subscription is stopped, or the process or the connection ends the stream. */
-    static Mono<Void> open(Channel channel, Topic topic, Mono<Void> stop, MessageHandler handler, Scheduler scheduler) {
-        return Mono.defer(() -> new TopicStream(channel, scheduler).read(topic, stop, handler));
+    static Mono<Void> open(
+            Channel channel, Topic topic, SubscribeRequest request, MessageHandler handler, Scheduler scheduler) {
+        return Mono.defer(() -> new TopicStream(channel, scheduler).read(topic, request, handler));
     }
 
-    private Mono<Void> read(Topic topic, Mono<Void> stop, MessageHandler handler) {
+    private Mono<Void> read(Topic topic, SubscribeRequest request, MessageHandler handler) {
         return stream.messages(
                         PullMessagesRequest.newBuilder().setTopic(topic).build(),
-                        stop.doOnSuccess(done -> isStopping = true))
-                .concatMap(message -> handle(message, handler), 0)
+                        request.stop().doOnSuccess(done -> isStopping = true))
+                // The handler of a bulk subscription completes only when its batch is full.
+                .flatMap(message -> handle(message, handler), request.batchSize())
                 .then()
                 .doFinally(end -> stream.close());
     }

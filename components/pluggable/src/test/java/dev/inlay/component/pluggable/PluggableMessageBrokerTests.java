@@ -2,11 +2,13 @@ package dev.inlay.component.pluggable;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.inlay.pubsub.BrokerMessage;
 import dev.inlay.pubsub.MessageBroker;
 import dev.inlay.pubsub.SubscribeRequest;
 import dev.inlay.testkit.component.Calls;
 import dev.inlay.testkit.pubsub.MessageBrokerKit;
 import java.nio.file.Path;
+import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.awaitility.Awaitility;
@@ -77,5 +79,23 @@ class PluggableMessageBrokerTests extends MessageBrokerKit {
         subscription.dispose();
 
         Awaitility.await().until(() -> service.subscriptions("news") == 0);
+    }
+
+    @Test
+    void a_bulk_subscription_gets_a_whole_batch_before_it_acknowledges_a_message() {
+        MessageBroker broker = (MessageBroker) component();
+        AtomicInteger waiting = new AtomicInteger();
+        Disposable subscription = Calls.nonBlocking(broker.subscribe(
+                        new SubscribeRequest("news", "", Map.of(), 3, Mono.never()),
+                        _ -> Mono.fromRunnable(waiting::incrementAndGet).then(Mono.never())))
+                .subscribe();
+        Awaitility.await().until(() -> service.subscriptions("news") == 1);
+
+        broker.publish(new BrokerMessage("news", new byte[1], Map.of()))
+                .repeat(2)
+                .blockLast();
+
+        Awaitility.await().untilAsserted(() -> assertThat(waiting).hasValue(3));
+        subscription.dispose();
     }
 }

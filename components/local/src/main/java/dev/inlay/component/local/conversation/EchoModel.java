@@ -15,6 +15,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.TreeSet;
+import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -25,14 +26,27 @@ final class EchoModel implements LanguageModel {
 
     private static final Pattern WORD = Pattern.compile("\\P{IsWhite_Space}+");
 
+    private final int maxTokens;
+
+    /** @param maxTokens the most words of an answer, unless its request has a limit */
+    EchoModel(int maxTokens) {
+        this.maxTokens = maxTokens;
+    }
+
     @Override
     public Mono<ConversationResponse> converse(ConversationRequest request) {
         return Mono.fromSupplier(() -> {
             String text = request.messages().stream().flatMap(EchoModel::lines).collect(Collectors.joining("\n"));
-            ConversationResponse plain = ConversationResponse.of(text, toolCalls(request));
-            long words = WORD.matcher(text).results().count();
+            List<MatchResult> words = WORD.matcher(text).results().toList();
+            int limit = Math.min(words.size(), Objects.requireNonNullElse(request.maxTokens(), maxTokens));
+            boolean isCut = limit < words.size();
+            ConversationResponse plain = ConversationResponse.of(
+                    isCut ? text.substring(0, words.get(limit - 1).end()) : text, toolCalls(request));
             return new ConversationResponse(
-                    plain.message(), plain.finishReason(), null, new TokenUsage(words, words, 0, 0));
+                    plain.message(),
+                    isCut && plain.toolCalls().isEmpty() ? ConversationResponse.LENGTH : plain.finishReason(),
+                    null,
+                    new TokenUsage(words.size(), limit, 0, 0));
         });
     }
 

@@ -1,5 +1,10 @@
 package dev.inlay.component.local.conversation;
 
+import dev.inlay.conversation.ConversationMessage;
+import dev.inlay.conversation.ConversationResponse;
+import dev.inlay.conversation.ConversationRequest;
+import org.junit.jupiter.api.Test;
+import static org.assertj.core.api.Assertions.assertThat;
 import dev.inlay.conversation.LanguageModel;
 import dev.inlay.testkit.component.TestManifest;
 import dev.inlay.testkit.conversation.LanguageModelKit;
@@ -15,5 +20,15 @@ class EchoModelTests extends LanguageModelKit {
     @Override
     protected boolean followsSchemas() {
         return false;
+    }
+
+    @Test
+    void the_limit_of_tokens_cuts_the_answer_after_a_word() {
+        ConversationResponse response = new EchoModel(2)
+                .converse(ConversationRequest.of(ConversationMessage.user("one two three")))
+                .block();
+
+        assertThat(response.text()).isEqualTo("one two");
+        assertThat(response.finishReason()).isEqualTo(ConversationResponse.LENGTH);
     }
 }

@@ -67,9 +67,11 @@ final class AuthorityDocument {
 
     /** Of a document that {@link #read} has accepted. Releases up to b3e8a4e5 store no time, so their keys count as old. */
     static Instant created(String text) {
-        Map<?, ?> fields = JsonCodec.standard().decode(text.getBytes(StandardCharsets.UTF_8), Map.class);
+        Object document = JsonCodec.standard().decode(text.getBytes(StandardCharsets.UTF_8), Object.class);
         try {
-            return fields.get(CREATED) instanceof String time ? Instant.parse(time) : Instant.EPOCH;
+            return document instanceof Map<?, ?> fields && fields.get(CREATED) instanceof String time
+                    ? Instant.parse(time)
+                    : Instant.EPOCH;
         } catch (DateTimeParseException quotesTheText) {
             throw damaged();
         }

@@ -1,10 +1,9 @@
 package dev.inlay.services.azure;
 
-import java.util.Map;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static dev.inlay.testkit.component.Calls.await;
 import static dev.inlay.testkit.component.Calls.failureOf;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.azure.storage.blob.models.BlobItem;
 import dev.inlay.state.EtagMismatchException;
@@ -12,6 +11,7 @@ import dev.inlay.state.StateStore;
 import dev.inlay.state.StoreGet;
 import dev.inlay.testkit.state.StateStoreKit;
 import java.util.List;
+import java.util.Map;
 import org.junit.jupiter.api.Test;
 
 class BlobStateStoreTests extends StateStoreKit {

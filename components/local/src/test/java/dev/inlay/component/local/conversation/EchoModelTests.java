@@ -1,13 +1,14 @@
 package dev.inlay.component.local.conversation;
 
-import dev.inlay.conversation.ConversationMessage;
-import dev.inlay.conversation.ConversationResponse;
-import dev.inlay.conversation.ConversationRequest;
-import org.junit.jupiter.api.Test;
 import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.inlay.conversation.ConversationMessage;
+import dev.inlay.conversation.ConversationRequest;
+import dev.inlay.conversation.ConversationResponse;
 import dev.inlay.conversation.LanguageModel;
 import dev.inlay.testkit.component.TestManifest;
 import dev.inlay.testkit.conversation.LanguageModelKit;
+import org.junit.jupiter.api.Test;
 
 /** The exact answers are in {@code conversation.wire}, which daprd passes too. */
 class EchoModelTests extends LanguageModelKit {

@@ -1,4 +1,5 @@
 {{- if .Values.global.scheduler.enabled }}
+{{- include "inlay.checkSchedulerStore" . }}
 {{- $scheduler := .Values.dapr_scheduler }}
 {{- $values := merge (dict "runAsNonRoot" $scheduler.securityContext.runAsNonRoot) $scheduler }}
 {{- $container := include "inlay.container" (dict "root" . "name" "dapr-scheduler-server" "image" $scheduler.image.name "command" "/scheduler" "roles" (list "scheduler") "values" $values "args" (include "inlay.schedulerArgs" .) "env" (include "inlay.schedulerEnv" .) "ports" "- name: grpc\n  containerPort: 50006" "healthz" 8080 "mounts" (include "inlay.schedulerMounts" .)) }}
@@ -12,6 +13,15 @@
 {{- /* Whether jobs are kept in a file. Empty if not. */}}
 {{- define "inlay.hasSchedulerFile" -}}
 {{- if not (or .Values.dapr_scheduler.database.url .Values.dapr_scheduler.database.existingSecret) }}true{{ end }}
+{{- end }}
+{{- /* A scheduler that changes between a file and a database starts without its jobs. Deleting the StatefulSet confirms the change. */}}
+{{- define "inlay.checkSchedulerStore" -}}
+{{- with lookup "apps/v1" "StatefulSet" .Release.Namespace "dapr-scheduler-server" }}
+{{- $hadFile := has "--etcd-data-dir" (first .spec.template.spec.containers).args }}
+{{- if ne $hadFile (eq (include "inlay.hasSchedulerFile" $) "true") }}
+{{- fail (printf "the running scheduler keeps its jobs in %s, and this upgrade would leave them there (cure: run 'inlay scheduler export -k', then 'kubectl delete statefulset dapr-scheduler-server -n %s', repeat the upgrade, and run 'inlay scheduler import -k')" (ternary "a file" "a database" $hadFile) $.Release.Namespace) }}
+{{- end }}
+{{- end }}
 {{- end }}
 {{- /* Jobs in a file belong to one replica; a database can serve several. */}}
 {{- define "inlay.schedulerReplicas" -}}

@@ -11,6 +11,7 @@ import dev.inlay.state.Concurrency;
 import dev.inlay.state.Consistency;
 import dev.inlay.state.EtagMismatchException;
 import dev.inlay.state.ExpectedValue;
+import dev.inlay.state.JoinedSave;
 import dev.inlay.state.StateFeature;
 import dev.inlay.state.StateStore;
 import dev.inlay.state.StateValue;
@@ -20,6 +21,7 @@ import dev.inlay.state.StoreSet;
 import dev.inlay.state.StoredValue;
 import dev.inlay.state.UnexpectedValueException;
 import dev.inlay.state.internal.EncryptedValues;
+import dev.inlay.state.internal.SqlTransaction;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -30,6 +32,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -267,6 +270,11 @@ final class ActorStates {
                 .onErrorMap(error -> failed(ActorError.STATE_SAVE, error));
     }
 
+    /** See {@link ActorStateAccess#join}. */
+    Mono<JoinedSave> join(List<SqlTransaction> open) {
+        return store.join(open);
+    }
+
     Mono<Integer> maxTransactionSize() {
         return store.ask(StateStore::maxTransactionSize);
     }
@@ -365,14 +373,16 @@ final class ActorStates {
             Consumer<StateValue> onNewName) {
         StateFence.Attempt attempt = fence.begin(hasEtag(operations));
         StateValue replacement = attempt.replacement();
-        List<StoreOperation> all = operations;
+        List<StoreOperation> all = new ArrayList<>(operations);
         if (replacement != null) {
             onNewName.accept(replacement);
-            all = new ArrayList<>(operations);
             all.add(keys.write(component, replacement));
         }
+        Function<StateStore, Mono<Void>> write = store -> keys.transact(store, all, attempt.expected());
         return Ending.of(
-                keys.transact(component, all, attempt.expected()),
+                Mono.deferContextual(subscriber -> JoinedSave.of(subscriber) instanceof JoinedSave save
+                        ? save.write(write)
+                        : write.apply(component)),
                 done -> fence.succeeded(attempt),
                 error -> {
                     if (ActorStateAccess.mayHaveSucceeded(error)) {

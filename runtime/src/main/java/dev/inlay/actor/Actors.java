@@ -1,5 +1,6 @@
 package dev.inlay.actor;
 
+import dev.inlay.actor.internal.JoinableActorState;
 import dev.inlay.component.AppIdentity;
 import dev.inlay.error.ActorError;
 import dev.inlay.error.CommonError;
@@ -18,7 +19,9 @@ import dev.inlay.scheduler.JobScheduler;
 import dev.inlay.scheduler.JobSchedulerException;
 import dev.inlay.scheduler.JobTarget;
 import dev.inlay.scheduler.TriggerTimes;
+import dev.inlay.state.JoinedSave;
 import dev.inlay.state.StoredValue;
+import dev.inlay.state.internal.SqlTransaction;
 import dev.inlay.time.TimeSource;
 import dev.inlay.time.internal.Handoff;
 import java.time.Instant;
@@ -36,7 +39,7 @@ import reactor.core.publisher.Mono;
 import reactor.core.publisher.SignalType;
 
 /** Calls, state, reminders and timers of actors. Checks each request, and passes it to the part that executes it. */
-final class Actors implements RawActorClient {
+final class Actors implements RawActorClient, JoinableActorState {
 
     private final AppIdentity self;
     private final Placement placement;
@@ -152,6 +155,11 @@ final class Actors implements RawActorClient {
                         }
                     });
         });
+    }
+
+    @Override
+    public Mono<JoinedSave> join(List<SqlTransaction> open) {
+        return states.join(open);
     }
 
     private <T> Mono<T> hosted(ActorKey actor, ActorError notHosted, Supplier<Mono<T>> call) {

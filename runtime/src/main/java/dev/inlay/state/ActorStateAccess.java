@@ -12,6 +12,7 @@ import dev.inlay.internal.actor.InternalActorTypes;
 import dev.inlay.resiliency.ResiliencyPolicies;
 import dev.inlay.state.internal.EncryptedValues;
 import dev.inlay.state.internal.InProcessStores;
+import dev.inlay.state.internal.SqlTransaction;
 import dev.inlay.telemetry.Telemetry;
 import java.util.HashMap;
 import java.util.List;
@@ -79,6 +80,18 @@ public final class ActorStateAccess {
                     ? Mono.error(InlayException.of(ActorError.NO_STATE_STORE))
                     : handle.whenReady().map(ready -> question.apply(component(ready, handle.context())));
         });
+    }
+
+    /**
+     * A save in the first of these transactions that reaches the store. Empty if the store is in another database.
+     *
+     * @param open not empty
+     */
+    public Mono<JoinedSave> join(List<SqlTransaction> open) {
+        return Mono.justOrEmpty(store.find())
+                .flatMap(handle -> new OpenTransactions(open)
+                        .join(handle, false)
+                        .map(joined -> new JoinedSave(open.getFirst(), component(joined, handle.context()))));
     }
 
     private StateStore component(ComponentClient<StateStore>.ReadyComponent ready) {

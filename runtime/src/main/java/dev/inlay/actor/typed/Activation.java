@@ -4,8 +4,10 @@ import dev.inlay.actor.ActorHost.TriggerResult;
 import dev.inlay.actor.ActorKey;
 import dev.inlay.actor.RawActorClient;
 import dev.inlay.actor.RawActorClient.StateChange;
+import dev.inlay.actor.internal.JoinableActorState;
 import dev.inlay.codec.JsonCodec;
 import dev.inlay.internal.concurrent.Ending;
+import dev.inlay.pubsub.PublishRequest;
 import dev.inlay.state.StoredValue;
 import dev.inlay.time.internal.ApplicationCode;
 import dev.inlay.time.internal.DetachedScheduler;
@@ -13,7 +15,9 @@ import dev.inlay.time.internal.Handoff;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import reactor.core.publisher.Mono;
@@ -28,6 +32,7 @@ final class Activation {
 
     private static final @Nullable Object[] NO_ARGUMENTS = {};
     private static final Object NO_RESULT = new Object();
+    private static final Runnable NOTHING = () -> {};
 
     private final ActorKey key;
     private final ActorClass type;
@@ -104,10 +109,15 @@ final class Activation {
                 return Mono.error(new MethodFailure(e));
             }
             ActorMethod callback = type.onActivate();
-            Mono<Object> activated = callback == null ? Mono.empty() : created.run(callback, NO_ARGUMENTS);
-            // An object whose activation has failed is not deactivated, but this one was activated.
             Mono<Void> restored = created.memory.restoreDeclaredReminders(environment.client(), dueReminder);
-            return created.finish(turn, restored.then(activated), (result, unused) -> created, () -> {})
+            Mono<Object> activated =
+                    callback == null ? Mono.empty() : created.runInTurn(turn, callback, NO_ARGUMENTS, NOTHING);
+            // An object whose activation has failed is not deactivated, but this one was activated.
+            return created.finish(
+                            turn,
+                            restored.onErrorMap(MethodFailure::of).then(activated),
+                            (result, unused) -> created,
+                            NOTHING)
                     .onErrorResume(error -> error instanceof MethodFailure
                             ? Mono.error(error)
                             : created.end().then(Mono.error(error)));
@@ -122,12 +132,22 @@ final class Activation {
      * @return fails with {@link MethodFailure} if the method fails, otherwise because the changes cannot be saved
      */
     <T> Mono<T> call(ActorMethod method, @Nullable Object[] arguments, Conversion<T> convert, Runnable onLost) {
+        return call(method, arguments, convert, NOTHING, onLost);
+    }
+
+    private <T> Mono<T> call(
+            ActorMethod method,
+            @Nullable Object[] arguments,
+            Conversion<T> convert,
+            Runnable beforeSave,
+            Runnable onLost) {
         return Mono.defer(() -> {
-            Mono<Object> code = run(method, arguments);
-            return method.isReadOnly()
-                    ? mapResult(code, result -> convert.apply(result, environment.results()))
-                            .onErrorMap(MethodFailure::of)
-                    : finish(memory.begin(), code, convert, onLost);
+            if (method.isReadOnly()) {
+                return mapResult(run(method, arguments, null), result -> convert.apply(result, environment.results()))
+                        .onErrorMap(MethodFailure::of);
+            }
+            ActorMemory.Call call = memory.begin();
+            return finish(call, runInTurn(call, method, arguments, beforeSave), convert, onLost);
         });
     }
 
@@ -136,13 +156,12 @@ final class Activation {
         if (memory.takeSuperseded(reminder)) {
             return Mono.just(TriggerResult.CONTINUE);
         }
-        Conversion<TriggerResult> counted = (result, codec) -> {
-            if (!method.isReadOnly()) {
-                memory.reminderCalled(reminder);
-            }
-            return TriggerResult.CONTINUE;
-        };
-        Mono<TriggerResult> called = call(method, arguments, counted, onLost)
+        Mono<TriggerResult> called = call(
+                        method,
+                        arguments,
+                        (_, _) -> TriggerResult.CONTINUE,
+                        () -> memory.reminderCalled(reminder),
+                        onLost)
                 .map(result -> memory.isLeftOver(reminder) ? TriggerResult.CANCEL : result);
         return type.hasTransactionalReminders()
                 ? outbox().hasChangeOf(reminder)
@@ -150,15 +169,41 @@ final class Activation {
                 : called;
     }
 
-    private Mono<Object> run(ActorMethod method, @Nullable Object[] arguments) {
-        return environment
-                .runner()
-                .run(
-                        method,
-                        method.isPrivate() ? target : proxy,
-                        arguments,
-                        usage,
-                        method.isReadOnly() ? null : memory::addMessage);
+    /**
+     * Fails with {@link MethodFailure}, unless a save in the method's transaction has failed.
+     *
+     * @param beforeSave runs once, if the method succeeds
+     */
+    @SuppressWarnings("ReferenceEquality") // Only a proxy begins a transaction.
+    private Mono<Object> runInTurn(
+            ActorMemory.Call call, ActorMethod method, @Nullable Object[] arguments, Runnable beforeSave) {
+        if (proxy == target || !call.isOutermost() || !(environment.client() instanceof JoinableActorState store)) {
+            return Ending.of(run(method, arguments, memory::addMessage), _ -> beforeSave.run(), MethodFailure::of);
+        }
+        return Mono.deferContextual(caller -> {
+            TransactionalTurn turn = new TransactionalTurn(memory, store, joined -> {
+                beforeSave.run();
+                return save(memory.takeChanges(), joined::include).contextWrite(caller);
+            });
+            return Ending.of(
+                    turn.around(run(method, arguments, turn)),
+                    _ -> {
+                        if (!turn.hasTakenChanges()) {
+                            beforeSave.run();
+                        }
+                    },
+                    error -> {
+                        if (turn.hasTakenChanges()) {
+                            isLost = true;
+                        }
+                        return error;
+                    });
+        });
+    }
+
+    private Mono<Object> run(
+            ActorMethod method, @Nullable Object[] arguments, @Nullable Consumer<PublishRequest> turn) {
+        return environment.runner().run(method, method.isPrivate() ? target : proxy, arguments, usage, turn);
     }
 
     private static <T> Mono<T> mapResult(Mono<Object> code, Function<@Nullable Object, T> mapper) {
@@ -166,17 +211,17 @@ final class Activation {
     }
 
     private <T> Mono<T> finish(ActorMemory.Call call, Mono<Object> code, Conversion<T> convert, Runnable onLost) {
-        Mono<T> saved = mapResult(
-                        code, result -> memory.end(call, environment.results(), codec -> convert.apply(result, codec)))
+        Mono<T> saved = mapResult(code, result -> end(call, result, convert))
                 .onErrorMap(error -> {
                     if (!memory.discard(call)) {
                         isLost = true;
                     }
-                    return MethodFailure.of(error);
+                    return error;
                 })
                 .flatMap(finished -> finished.changes().isEmpty()
                         ? Mono.just(finished.result())
-                        : save(finished.changes()).thenReturn(finished.result()));
+                        : save(finished.changes(), write -> write.doOnSuccess(_ -> memory.saved()))
+                                .thenReturn(finished.result()));
         return Ending.of(
                 saved,
                 result -> {},
@@ -192,23 +237,33 @@ final class Activation {
                 });
     }
 
+    private <T> ActorMemory.Finished<T> end(ActorMemory.Call call, @Nullable Object result, Conversion<T> convert) {
+        try {
+            return memory.end(call, environment.results(), codec -> convert.apply(result, codec));
+        } catch (RuntimeException e) {
+            throw MethodFailure.of(e);
+        }
+    }
+
     private void runIfLost(Runnable action) {
         if (isLost) {
             action.run();
         }
     }
 
-    private Mono<Void> save(ActorMemory.Changes changes) {
+    /** @param aroundWrite surrounds the write of the state, which may be empty */
+    private Mono<Void> save(ActorMemory.Changes changes, UnaryOperator<Mono<Void>> aroundWrite) {
         RawActorClient client = environment.client();
         Wakeups.Changes wakeups = changes.wakeups();
         Mono<Void> committed = wakeups.messages().isEmpty()
-                ? commit(wakeups, changes.state())
+                ? commit(wakeups, changes.state(), aroundWrite)
                 : outbox().commit(
                                 wakeups.messages(),
                                 messages -> commit(
                                         wakeups,
                                         Stream.concat(changes.state().stream(), Stream.of(messages))
-                                                .toList()));
+                                                .toList(),
+                                        aroundWrite));
         Mono<Void> saved = committed.onErrorResume(error -> {
             isLost = true;
             return Wakeups.Changes.apply(wakeups.timersUndone(), client, key)
@@ -218,13 +273,12 @@ final class Activation {
         return wakeups.deleted().isEmpty() ? saved : saved.then(Wakeups.Changes.apply(wakeups.deleted(), client, key));
     }
 
-    private Mono<Void> commit(Wakeups.Changes wakeups, List<StateChange> state) {
+    private Mono<Void> commit(Wakeups.Changes wakeups, List<StateChange> state, UnaryOperator<Mono<Void>> aroundWrite) {
         RawActorClient client = environment.client();
-        Mono<Void> written = state.isEmpty() ? Mono.empty() : client.changeState(key, state);
-        return (wakeups.created().isEmpty()
-                        ? written
-                        : Wakeups.Changes.apply(wakeups.created(), client, key).then(written))
-                .doOnSuccess(nothing -> memory.saved());
+        Mono<Void> written = aroundWrite.apply(state.isEmpty() ? Mono.empty() : client.changeState(key, state));
+        return wakeups.created().isEmpty()
+                ? written
+                : Wakeups.Changes.apply(wakeups.created(), client, key).then(written);
     }
 
     /** Created when it is needed, because there can be many idle actors. */

@@ -11,6 +11,7 @@ import dev.inlay.state.StoredValue;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 import reactor.core.publisher.Mono;
@@ -88,6 +89,10 @@ final class ActorMemory implements HeldValue.TurnState {
             this.values = values;
             this.wakeups = wakeups;
         }
+
+        boolean isOutermost() {
+            return values == null;
+        }
     }
 
     /** What is to be saved at the end of a turn. */
@@ -146,6 +151,24 @@ final class ActorMemory implements HeldValue.TurnState {
     synchronized <T> Finished<T> end(Call call, JsonCodec results, Function<JsonCodec, T> result) {
         SharedEncoding shared = new SharedEncoding(codec, results, values);
         return new Finished<>(result.apply(shared), changes(call, shared));
+    }
+
+    /** Whether the current turn can have anything to save. */
+    synchronized boolean mayHaveChanges() {
+        return !values.isEmpty()
+                || reminders != null
+                || wakeups.hasChanges()
+                || !wakeups.current().messages().isEmpty();
+    }
+
+    /** The changes of the turn so far, which count as saved from now on. The turn goes on. */
+    synchronized Changes takeChanges() {
+        checkChangeable();
+        Call turn = Objects.requireNonNull(outermost);
+        Changes taken = changes(turn, codec);
+        outermost = turn;
+        saved();
+        return taken;
     }
 
     private Changes changes(Call call, JsonCodec writer) {

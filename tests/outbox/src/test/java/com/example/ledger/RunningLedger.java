@@ -94,6 +94,10 @@ final class RunningLedger implements AutoCloseable {
         return context.getBean(type);
     }
 
+    boolean isReactive() {
+        return driver == Driver.R2DBC;
+    }
+
     TransactionTemplate secondDatabase() {
         return new TransactionTemplate(context.getBean("secondManager", PlatformTransactionManager.class));
     }

@@ -7,6 +7,7 @@ import dev.inlay.internal.call.BackgroundMethod;
 import dev.inlay.internal.call.ReminderMethods;
 import dev.inlay.internal.call.StoredContext;
 import dev.inlay.spring.internal.call.BackgroundMethods;
+import dev.inlay.spring.internal.transaction.ActorAdvice;
 import java.lang.reflect.Method;
 import java.lang.reflect.Parameter;
 import java.util.LinkedHashSet;
@@ -31,6 +32,7 @@ final class BeanDependencies implements ActorDependencies, ReminderMethods {
 
     private final ConfigurableListableBeanFactory beans;
     private final @Nullable SecurityContexts security;
+    private final @Nullable ActorAdvice transactions;
 
     /** Resolving a bean takes much longer than creating the object of an actor. */
     private final Map<Parameter, Object> singletons = new ConcurrentHashMap<>();
@@ -38,6 +40,7 @@ final class BeanDependencies implements ActorDependencies, ReminderMethods {
     BeanDependencies(ConfigurableListableBeanFactory beans) {
         this.beans = beans;
         this.security = SecurityContexts.find(beans.getBeanClassLoader());
+        this.transactions = beans.getBeanProvider(ActorAdvice.class).getIfAvailable();
     }
 
     @Override
@@ -78,6 +81,9 @@ final class BeanDependencies implements ActorDependencies, ReminderMethods {
                     "the proxy of " + actor.getClass().getName()
                             + " has only its interfaces (expected: spring.aop.proxy-target-class is true, which is the default)");
         }
+        if (transactions != null) {
+            transactions.addTo(initialized);
+        }
         return initialized;
     }
 
@@ -89,7 +95,8 @@ final class BeanDependencies implements ActorDependencies, ReminderMethods {
 
     @Override
     public Mono<Object> intercept(Mono<Object> call, boolean isReactive) {
-        return security == null ? call : security.intercept(call, isReactive);
+        Mono<Object> own = isReactive && transactions != null ? transactions.isolate(call) : call;
+        return security == null ? own : security.intercept(own, isReactive);
     }
 
     @Override

@@ -7,6 +7,8 @@ import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 import org.springframework.transaction.NoTransactionException;
+import org.springframework.transaction.TransactionStatus;
+import org.springframework.transaction.interceptor.TransactionAspectSupport;
 import org.springframework.transaction.reactive.TransactionSynchronizationManager;
 import reactor.core.publisher.Flux;
 import reactor.core.publisher.Mono;
@@ -53,6 +55,30 @@ public final class CallerTransaction {
                                 && transaction.isSynchronizationActive()
                                 && !transaction.isCurrentTransactionReadOnly())
                         .onErrorReturn(NoTransactionException.class, false);
+    }
+
+    /**
+     * Whether the thread's transaction has begun with the current transactional method, may write, and is not marked for a rollback.
+     * If so, JPA writes its changes now, so that a violated constraint fails before whatever follows.
+     */
+    public static boolean prepareCommit() {
+        if (!ThreadTransaction.isWritable()) {
+            return false;
+        }
+        TransactionStatus status;
+        try {
+            status = TransactionAspectSupport.currentTransactionStatus();
+        } catch (NoTransactionException ofOtherAdvice) {
+            return false;
+        }
+        if (!status.isNewTransaction() || status.isRollbackOnly()) {
+            return false;
+        }
+        if (org.springframework.transaction.support.TransactionSynchronizationManager.getResourceMap().values().stream()
+                .anyMatch(EntityManagers::flushesAtCommit)) {
+            status.flush();
+        }
+        return true;
     }
 
     /** The participant of this type in the caller's innermost transaction. Empty if there is none that may write. */

@@ -10,6 +10,13 @@ final class EntityManagers {
 
     private EntityManagers() {}
 
+    /** Whether a resource of a transaction has an entity manager that writes its changes at the commit. */
+    static boolean flushesAtCommit(@Nullable Object holder) {
+        return holder != null
+                && ClassUtils.hasMethod(holder.getClass(), "getEntityManager")
+                && !"MANUAL".equals(String.valueOf(property(holder, "delegate.hibernateFlushMode")));
+    }
+
     /**
      * Null if the entity manager has no such property.
      *

@@ -89,10 +89,7 @@ final class JdbcRunTransactions {
     }
 
     private boolean flushesAtCommit() {
-        Object holder = entityManagerFactory == null
-                ? null
-                : TransactionSynchronizationManager.getResource(entityManagerFactory);
-        return holder != null
-                && !"MANUAL".equals(String.valueOf(EntityManagers.property(holder, "delegate.hibernateFlushMode")));
+        return entityManagerFactory != null
+                && EntityManagers.flushesAtCommit(TransactionSynchronizationManager.getResource(entityManagerFactory));
     }
 }

@@ -178,9 +178,9 @@ final class InMemoryStateStore implements StateStore, JoinableStore {
     }
 
     /** Executes all operations or none, and returns what undoes them. The undo keeps what others have written since. */
-    synchronized Runnable changeWithUndo(List<StoreOperation> operations) {
+    synchronized Runnable changeWithUndo(List<StoreOperation> operations, List<ExpectedValue> expected) {
         Map<String, @Nullable StoredValue> before = valuesOf(operations);
-        changeAll(operations, List.of());
+        changeAll(operations, expected);
         Map<String, @Nullable StoredValue> after = valuesOf(operations);
         return () -> restore(before, after);
     }

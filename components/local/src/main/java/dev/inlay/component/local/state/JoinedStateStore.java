@@ -1,5 +1,6 @@
 package dev.inlay.component.local.state;
 
+import dev.inlay.state.ExpectedValue;
 import dev.inlay.state.StateFeature;
 import dev.inlay.state.StateQuery;
 import dev.inlay.state.StateQueryResult;
@@ -50,6 +51,17 @@ record JoinedStateStore(InMemoryStateStore store, SqlTransaction transaction) im
 
     @Override
     public Mono<Void> transact(List<StoreOperation> operations) {
-        return Mono.fromSupplier(() -> store.changeWithUndo(operations)).flatMap(transaction::afterRollback);
+        return transact(operations, List.of());
+    }
+
+    @Override
+    public boolean checksValues() {
+        return true;
+    }
+
+    @Override
+    public Mono<Void> transact(List<StoreOperation> operations, List<ExpectedValue> expected) {
+        return Mono.fromSupplier(() -> store.changeWithUndo(operations, expected))
+                .flatMap(transaction::afterRollback);
     }
 }

@@ -43,6 +43,11 @@ public class InlayStateTransactionAutoConfiguration {
     }
 
     @Bean
+    ActorAdvice inlayActorTransactions(CallerTransactions transactions) {
+        return new ActorTransactions(transactions);
+    }
+
+    @Bean
     @ConditionalOnMissingBean
     StateClient inlayStateClient(TransactionalClients clients) {
         return clients.bean();

@@ -1,5 +1,5 @@
 {{- if .Values.global.scheduler.enabled }}
-{{- include "inlay.checkSchedulerStore" . }}
+{{- if .Release.IsUpgrade }}{{ include "inlay.checkSchedulerStore" . }}{{ end }}
 {{- $scheduler := .Values.dapr_scheduler }}
 {{- $values := merge (dict "runAsNonRoot" $scheduler.securityContext.runAsNonRoot) $scheduler }}
 {{- $container := include "inlay.container" (dict "root" . "name" "dapr-scheduler-server" "image" $scheduler.image.name "command" "/scheduler" "roles" (list "scheduler") "values" $values "args" (include "inlay.schedulerArgs" .) "env" (include "inlay.schedulerEnv" .) "ports" "- name: grpc\n  containerPort: 50006" "healthz" 8080 "mounts" (include "inlay.schedulerMounts" .)) }}
@@ -19,7 +19,7 @@
 {{- with lookup "apps/v1" "StatefulSet" .Release.Namespace "dapr-scheduler-server" }}
 {{- $hadFile := has "--etcd-data-dir" (first .spec.template.spec.containers).args }}
 {{- if ne $hadFile (eq (include "inlay.hasSchedulerFile" $) "true") }}
-{{- fail (printf "the running scheduler keeps its jobs in %s, and this upgrade would leave them there (cure: run 'inlay scheduler export -k', then 'kubectl delete statefulset dapr-scheduler-server -n %s', repeat the upgrade, and run 'inlay scheduler import -k')" (ternary "a file" "a database" $hadFile) $.Release.Namespace) }}
+{{- fail (printf "the running scheduler keeps its jobs in %s, and this upgrade would leave them there (cure: run 'inlay scheduler export -k -o jobs.bin', then 'kubectl delete statefulset dapr-scheduler-server -n %s', repeat the upgrade, and run 'inlay scheduler import -k -f jobs.bin')" (ternary "a file" "a database" $hadFile) $.Release.Namespace) }}
 {{- end }}
 {{- end }}
 {{- end }}

@@ -102,8 +102,19 @@ class HostileManifestTests {
 
         loader.parse("a.yaml", yaml.getBytes(StandardCharsets.UTF_8), faults);
 
-        assertThat(faults).hasSize(100).allSatisfy(fault -> assertThat(fault.field())
-                .hasSizeLessThan(200));
+        assertThat(faults)
+                .hasSize(100)
+                .allSatisfy(fault -> assertThat(fault.field()).hasSizeLessThan(200));
+    }
+
+    @Test
+    void aKeyThatIsRepeatedWithTheSameValueCountsOnce() {
+        List<Resource> resources =
+                loader.parse("a.yaml", (HEAD + "x: y\nx: y\n").getBytes(StandardCharsets.UTF_8), faults);
+
+        assertThat(resources)
+                .singleElement()
+                .satisfies(resource -> assertThat(resource.body()).containsEntry("x", "y"));
     }
 
     @Test
@@ -111,8 +122,9 @@ class HostileManifestTests {
         String digits = "9".repeat(1_000_000);
         List<Resource> resources =
                 loader.parse("a.yaml", (HEAD + "x: " + digits + "\n").getBytes(StandardCharsets.UTF_8), faults);
-        assertThat(resources).singleElement().satisfies(resource -> assertThat(resource.body())
-                .containsEntry("x", digits));
+        assertThat(resources)
+                .singleElement()
+                .satisfies(resource -> assertThat(resource.body()).containsEntry("x", digits));
     }
 
     @Test

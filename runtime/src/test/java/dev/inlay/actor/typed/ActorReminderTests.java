@@ -154,6 +154,18 @@ class ActorReminderTests {
     }
 
     @Test
+    void aReminderWhoseDeletionWaitsInTheOutboxDoesNotFire() {
+        actors.call(CART, "plan", "\"green tea\"");
+        actors.schedulerFailure = new IllegalStateException("the scheduler is not available");
+        actors.call(CART, "stop", "");
+        actors.deactivate(CART);
+
+        actors.remind(CART, "offer");
+
+        assertThat(actors.call(CART, "count", "")).isEqualTo("2");
+    }
+
+    @Test
     void aDeclaredReminderExistsAsLongAsTheActorHasState() {
         actors.call(CART, "look", "");
         assertThat(actors.reminders).isEmpty();

@@ -52,6 +52,8 @@ final class LocalActors implements RawActorClient {
 
     @Nullable RuntimeException storeFailure;
 
+    @Nullable RuntimeException schedulerFailure;
+
     String epoch = "";
 
     final ActorClient client = ActorClients.of(this, JsonCodec.standard());
@@ -195,6 +197,9 @@ final class LocalActors implements RawActorClient {
     @Override
     public Mono<Void> deleteReminder(ActorKey actor, String name) {
         return Mono.fromRunnable(() -> {
+            if (schedulerFailure != null) {
+                throw schedulerFailure;
+            }
             changes.add("delete reminder " + name);
             reminders.remove(name);
         });

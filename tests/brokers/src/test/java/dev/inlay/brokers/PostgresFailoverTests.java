@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.inlay.cluster.internal.ClusterStore;
 import dev.inlay.cluster.internal.mailbox.MailboxStore;
 import dev.inlay.component.postgres.PostgresClusterStoreFactory;
+import dev.inlay.internal.sql.PostgresProbes;
 import dev.inlay.pubsub.BrokerMessage;
 import dev.inlay.pubsub.MessageBroker;
 import dev.inlay.pubsub.MessageBroker.MessageHandler;
@@ -117,6 +118,27 @@ class PostgresFailoverTests {
         await(broker.ping());
         List<String> expected = List.copyOf(confirmed);
         eventually(() -> assertThat(received).containsAll(expected).contains("after"));
+    }
+
+    /** The server keeps its start time, and may have lost asynchronous commits as in a restart. */
+    @Test
+    void a_recovery_from_the_crash_of_one_process_counts_as_a_restart() throws SQLException {
+        String started = servers.execute(database, "select pg_postmaster_start_time()");
+        String run = servers.execute(database, PostgresProbes.SERVER_RUN);
+        servers.execute(database, "checkpoint");
+        assertThat(servers.execute(database, PostgresProbes.SERVER_RUN)).isEqualTo(run);
+
+        String writer = servers.execute(database, "select pid from pg_stat_activity where backend_type = 'walwriter'");
+        assertThat(ProcessHandle.of(Long.parseLong(writer)).orElseThrow().destroyForcibly())
+                .isTrue();
+
+        Awaitility.await()
+                .atMost(Calls.TIMEOUT)
+                .ignoreExceptionsInstanceOf(SQLException.class)
+                .untilAsserted(() -> assertThat(servers.execute(database, PostgresProbes.SERVER_RUN))
+                        .isNotEqualTo(run));
+        assertThat(servers.execute(database, "select pg_postmaster_start_time()"))
+                .isEqualTo(started);
     }
 
     /** The subscriber polls only after hours, so its connection for notifications must move by itself. */

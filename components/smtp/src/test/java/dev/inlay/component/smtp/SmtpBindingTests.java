@@ -298,8 +298,18 @@ class SmtpBindingTests extends OutputBindingKit {
         }
     }
 
+    /** Makes no connection. */
+    @ParameterizedTest
+    @CsvSource({"192.0.2.1,, true", "192.0.2.1, optional, false", "127.0.0.1,, false"})
+    void tls_is_required_beyond_loopback(String host, String mode, boolean isRequired) throws Exception {
+        TestManifest manifest = manifest().with("host", host);
+        SmtpServer server = new SmtpServer((mode == null ? manifest : manifest.with("tls", mode)).context());
+
+        assertThat(server.session().getProperties()).containsEntry("mail.smtp.starttls.required", isRequired);
+    }
+
     @Test
-    void without_tls_another_machine_gets_mails_but_no_password() throws IOException {
+    void without_tls_a_server_with_an_unknown_name_gets_mails_but_no_password() throws IOException {
         try (TcpProxy proxy = TcpProxy.to(PORT)) {
             ByteArrayOutputStream traffic = new ByteArrayOutputStream();
             proxy.copyTo(traffic);

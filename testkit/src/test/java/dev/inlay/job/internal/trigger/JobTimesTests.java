@@ -10,6 +10,7 @@ import dev.inlay.protocol.internal.api.CommonProtos.JobFailurePolicyConstant;
 import dev.inlay.protocol.internal.scheduler.Job;
 import dev.inlay.testkit.internal.job.TestJobs;
 import java.time.Instant;
+import java.time.ZoneId;
 import java.time.ZoneOffset;
 import java.util.ArrayList;
 import java.util.List;
@@ -78,5 +79,21 @@ class JobTimesTests {
 
         assertThat(next)
                 .isEqualTo(new NextAttempt(new Progress(NOW, NOW.plusSeconds(3_660), 1, 0), NOW.plusSeconds(3_660)));
+    }
+
+    @Test
+    void aReplicaInAnotherZoneKeepsTheZoneOfTheCreation() {
+        JobTimes tokyo = new JobTimes(ZoneId.of("Asia/Tokyo"));
+        Job noon = Job.newBuilder().setSchedule("0 0 12 * * *").build();
+        NextAttempt first = Objects.requireNonNull(tokyo.first(noon, NOW));
+        Trigger plain = trigger(noon, first);
+        Trigger stored = new Trigger(
+                plain.key(), plain.generation(), plain.target(), plain.progress(), tokyo.withZone(plain.job()), 0);
+
+        NextAttempt second =
+                times.after(stored, Outcome.SUCCEEDED, first.at(), first.at()).next();
+
+        assertThat(first.at()).isEqualTo("2030-01-01T03:00:00Z");
+        assertThat(Objects.requireNonNull(second).at()).isEqualTo("2030-01-02T03:00:00Z");
     }
 }

@@ -157,6 +157,18 @@ class InstallationTests {
     }
 
     @Test
+    @Order(141)
+    @DisplayName("A5 an upgrade that would leave the scheduler's jobs in its file is refused")
+    void schedulerDatabase() {
+        Cli.Result refused = ControlPlane.upgrade(
+                TestSettings.registry(), TestSettings.tag(), "dapr_scheduler.database.existingSecret=database");
+
+        assertThat(refused.exitCode()).isNotZero();
+        assertThat(refused.output()).contains("keeps its jobs in a file", "inlay scheduler export");
+        ControlPlane.awaitReady(cluster, SYSTEM, 1);
+    }
+
+    @Test
     @Order(150)
     @DisplayName("A6 upgrade -k installs another version and keeps the trust bundle")
     void upgrade() {

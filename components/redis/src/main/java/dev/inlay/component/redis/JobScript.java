@@ -30,7 +30,6 @@ final class JobScript {
                         "data",
                         "names",
                         "queues",
-                        "sizes",
                         "replicas",
                         "runs",
                         "documents",

@@ -3,7 +3,6 @@
 --       data      a hash of the data of those that have some
 --       names     a sorted set of the keys, for prefixes
 --       queues    a sorted set of entries: queue, the byte 255, time, key
---       sizes     a hash of the bytes in each queue of failed triggers
 --       replicas  a hash. By id: run, renewals, address
 --       runs      a hash: 'last', the latest run, and for each registered one the number of its writes
 --       documents, document-names, document-expiries
@@ -11,13 +10,11 @@
 -- All other scores are 0, so the sets are ordered by bytes; no text in UTF-8 has the byte 255.
 -- ARGV: the name of an operation, the caller's run, the highest number of writes that it has seen, the arguments of the operation.
 -- Returns a list of strings: the number of writes or -1, and the result.
-local jobs, data, names, queues, sizes, replicas, runs, documents, documentNames, expiries = unpack(KEYS)
+local jobs, data, names, queues, replicas, runs, documents, documentNames, expiries = unpack(KEYS)
 local run, seen = ARGV[2], tonumber(ARGV[3])
 
 local END = '\255'
 local SCHEDULED, OWN, PARKED = 'scheduled', 'replica:' .. run, 'target:'
--- What the queues of failed triggers begin with, also those of earlier releases (see QueueNames).
-local FAILED = 'fail'
 local PARKED_FOR_METHOD, PARKED_FOR_KEY = 'replica:method:', 'waiting:'
 local PAGE, PAGE_BYTES = 250, 1024 * 1024
 
@@ -57,21 +54,13 @@ local function entry(job) return job.queue .. END .. job.at .. job.key end
 -- As ListTooLongException counts.
 local function size(job) return 200 + #job.body - 72 + tonumber(job.body:sub(65, 72), 16) end
 
-local function account(job, sign)
-  if job.queue:sub(1, #FAILED) == FAILED and redis.call('HINCRBY', sizes, job.queue, sign * size(job)) <= 0 then
-    redis.call('HDEL', sizes, job.queue)
-  end
-end
-
 local function dequeue(job)
   redis.call('ZREM', queues, entry(job))
-  account(job, -1)
 end
 
 local function enqueue(job)
   redis.call('ZADD', queues, 0, entry(job))
   redis.call('HSET', jobs, job.key, job.queue .. END .. job.at .. job.body)
-  account(job, 1)
 end
 
 local function move(job, queue, at, body)

@@ -155,6 +155,9 @@ final class Activation {
     Mono<TriggerResult> remind(String reminder, ActorMethod method, @Nullable Object[] arguments, Runnable onLost) {
         if (memory.takeSuperseded(reminder)) {
             return Mono.just(TriggerResult.CONTINUE);
+        } else if (!type.constructor().takesContext() && memory.isLeftOver(reminder)) {
+            // Only the declaration can have created it, in a call that was not saved.
+            return Mono.just(TriggerResult.CANCEL);
         }
         Mono<TriggerResult> called = call(
                         method,

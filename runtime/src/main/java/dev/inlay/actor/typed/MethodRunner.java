@@ -13,6 +13,8 @@ import dev.inlay.time.internal.InterruptibleCall;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 import reactor.core.publisher.Mono;
 import reactor.core.scheduler.Scheduler;
 
@@ -25,6 +27,8 @@ record MethodRunner(
         Scheduler scheduler,
         ActorDependencies dependencies,
         Function<ActorMethod, @Nullable BackgroundMethod> reminders) {
+
+    private static final Logger LOG = LoggerFactory.getLogger(MethodRunner.class);
 
     /**
      * Runs a method. The result is empty if it returns nothing, and a list if it returns a {@code Flux}.
@@ -61,12 +65,26 @@ record MethodRunner(
             if (method.isReactive()) {
                 result = result.contextWrite(messages::addTo);
             }
-            return reminder == null ? result : reminder.supervisor().supervise(run, RunSupervisor.Limits.NONE, result);
+            return reminder == null
+                    ? result
+                    : reminder.supervisor()
+                            .supervise(run, RunSupervisor.Limits.NONE, result)
+                            .onErrorResume(
+                                    _ -> run.transactions().hasCommitted(), failure -> notRepeated(method, failure));
         });
         // Another caller may complete a stage.
         return dependencies.intercept(
                 method.style() == ReturnStyle.STAGE ? Handoff.fromCaller(call, DetachedScheduler.INSTANCE) : call,
                 method.isReactive());
+    }
+
+    /** A retry would commit again. */
+    private static Mono<Object> notRepeated(ActorMethod reminder, Throwable failure) {
+        LOG.error(
+                "The reminder {} has failed after its transaction had committed, so it is not repeated",
+                reminder.qualifiedName(),
+                failure);
+        return Mono.empty();
     }
 
     private static @Nullable Object required(ActorMethod method, @Nullable Object result) {

@@ -24,6 +24,7 @@ public final class RunTransactions {
     private volatile boolean isDiscarded;
 
     private volatile boolean isWoven;
+    private volatile boolean hasCommitted;
 
     /** One transaction. Its lock keeps the connection from returning to the pool while a cancellation is on its way. */
     public static final class Open {
@@ -33,6 +34,7 @@ public final class RunTransactions {
         private final ReentrantLock lock = new ReentrantLock();
         private volatile @Nullable Runnable cancelStatement;
         private boolean hasAllWork;
+        private boolean mayWrite;
         private Runnable afterCommit = () -> {};
 
         private Open(boolean isOwn, boolean recordsFailure) {
@@ -72,6 +74,11 @@ public final class RunTransactions {
             return hasAllWork;
         }
 
+        /** The transaction is not read-only. */
+        public void markWritable() {
+            mayWrite = true;
+        }
+
         public void afterCommit(Runnable action) {
             afterCommit = action;
         }
@@ -88,6 +95,7 @@ public final class RunTransactions {
         if (isOwn) {
             hasThrown = false;
             isDiscarded = false;
+            hasCommitted = false;
         }
         open.put(transaction, new Open(isOwn, run.stopOrder() != null && !isOwn));
     }
@@ -128,6 +136,11 @@ public final class RunTransactions {
         String name =
                 qualified.contains("$$") ? GENERATED_SUFFIX.matcher(qualified).replaceFirst("") : qualified;
         return name.endsWith("." + run.name()) || name.endsWith("$" + run.name()) || name.equals(run.name());
+    }
+
+    /** Whether the last transaction of the method itself has committed, and was not read-only. */
+    public boolean hasCommitted() {
+        return hasCommitted;
     }
 
     /** Whether no transaction is open. */
@@ -175,6 +188,9 @@ public final class RunTransactions {
         if (ended != null) {
             ended.setCancellation(null);
             if (isCommitted) {
+                if (ended.isOwn && ended.mayWrite) {
+                    hasCommitted = true;
+                }
                 ended.afterCommit.run();
             }
         }

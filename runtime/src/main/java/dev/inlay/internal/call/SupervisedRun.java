@@ -3,11 +3,13 @@ package dev.inlay.internal.call;
 import dev.inlay.time.internal.ApplicationCode;
 import dev.inlay.time.internal.CallerContext;
 import dev.inlay.time.internal.FatalErrorException;
+import java.time.Duration;
 import java.util.Objects;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Future;
+import java.util.concurrent.locks.LockSupport;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import reactor.core.publisher.BaseSubscriber;
@@ -35,6 +37,9 @@ public final class SupervisedRun {
 
     private static final ThreadLocal<@Nullable SupervisedRun> CURRENT = new ThreadLocal<>();
     private static final Runnable NOTHING = () -> {};
+
+    /** Short, so that it also finds the gap between two statements of a loop. */
+    private static final Duration STATEMENT_POLL = Duration.ofMillis(2);
 
     private enum State {
         WAITING,
@@ -192,15 +197,23 @@ public final class SupervisedRun {
         return true;
     }
 
-    /** An interrupt closes the socket that a virtual thread waits for. Its statement would go on, and could not be cancelled any more. */
+    /**
+     * An interrupt closes the socket that a virtual thread waits for. Its statement would go on beside the next attempt, and could not be
+     * cancelled any more. So the statement of a transaction is cancelled first, and any other is awaited, as on a platform thread.
+     */
     private void interrupt(Thread ofMethod, RunStop order) {
-        RunTransactions open = transactions;
-        if (!ofMethod.isVirtual() || open == null || open.isEmpty()) {
+        RunTransactions open = transactions == null || transactions.isEmpty() ? null : transactions;
+        if (!ofMethod.isVirtual() || (open == null && StatementDriver.executingOn(ofMethod) == null)) {
             ofMethod.interrupt();
             return;
         }
         Thread.startVirtualThread(() -> {
-            open.cancelStatements(order);
+            if (open != null) {
+                open.cancelStatements(order);
+            }
+            while (open == null && thread() != null && StatementDriver.executingOn(ofMethod) != null) {
+                LockSupport.parkNanos(STATEMENT_POLL.toNanos());
+            }
             synchronized (this) {
                 if (thread != null) {
                     thread.interrupt();

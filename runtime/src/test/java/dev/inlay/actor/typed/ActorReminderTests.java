@@ -126,7 +126,9 @@ class ActorReminderTests {
         }
 
         @Reminder(period = "1h")
-        void strike() {}
+        void strike() {
+            hour.update(0, before -> before + 1);
+        }
     }
 
     @Actor(value = "Cart", transactionalReminders = false)
@@ -201,6 +203,8 @@ class ActorReminderTests {
         assertThat(clocks.reminders).containsKey("strike");
         clocks.storeFailure = null;
         clocks.remind(clock, "strike");
+
+        assertThat(clocks.state(clock)).isEmpty();
         assertThat(clocks.reminders).isEmpty();
     }
 

@@ -155,6 +155,19 @@ class DeliveryTests {
     }
 
     @Test
+    void a_retry_on_a_virtual_thread_waits_for_a_statement_outside_a_transaction() {
+        try (var app = Harbor.start(home, url, "--spring.threads.virtual.enabled=true")) {
+            app.getBean(JdbcTemplate.class).execute("create table archive (id int)");
+            String slow =
+                    "insert into archive select " + (server == Server.POSTGRESQL ? "1 from pg_sleep(3)" : "sleep(3)");
+
+            jobs(app).enqueue(Work.class, work -> work.archive(slow));
+
+            awaitDone("began after 0", "began after 1");
+        }
+    }
+
+    @Test
     void an_instance_whose_workers_are_busy_leaves_tasks_to_an_idle_one() {
         try (var busy = Harbor.start(home, url, "--inlay.jobs.workers=1")) {
             jobs(busy).enqueue(Work.class, work -> work.export("archive"));

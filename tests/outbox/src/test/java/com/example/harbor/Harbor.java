@@ -94,6 +94,12 @@ class Harbor {
             export("page " + number);
         }
 
+        @Durable(timeout = "1s", attempts = 2, backoff = "10ms")
+        public void archive(String slowStatement) {
+            DONE.add("began after " + database.queryForObject("select count(*) from archive", Integer.class));
+            database.execute(slowStatement);
+        }
+
         @Durable(timeout = "1s", attempts = 1)
         @Transactional
         public void report(String slowQuery) {

@@ -8,6 +8,7 @@ import dev.inlay.actor.Reminder;
 import dev.inlay.actor.Schedule;
 import java.time.Duration;
 import org.springframework.beans.factory.ObjectProvider;
+import org.springframework.context.ApplicationEventPublisher;
 import org.springframework.jdbc.core.JdbcTemplate;
 import org.springframework.r2dbc.core.DatabaseClient;
 import org.springframework.transaction.annotation.Transactional;
@@ -21,16 +22,19 @@ class TillActor {
 
     private final ActorState<Integer> sales;
     private final ActorContext context;
+    private final ApplicationEventPublisher events;
     private final ObjectProvider<JdbcTemplate> jdbc;
     private final ObjectProvider<DatabaseClient> r2dbc;
 
     TillActor(
             ActorState<Integer> sales,
             ActorContext context,
+            ApplicationEventPublisher events,
             ObjectProvider<JdbcTemplate> jdbc,
             ObjectProvider<DatabaseClient> r2dbc) {
         this.sales = sales;
         this.context = context;
+        this.events = events;
         this.jdbc = jdbc;
         this.r2dbc = r2dbc;
     }
@@ -38,6 +42,7 @@ class TillActor {
     @Transactional
     public int sell(String id) {
         jdbc.getObject().update("insert into entries values (?)", id);
+        events.publishEvent(id);
         return count();
     }
 
@@ -77,6 +82,23 @@ class TillActor {
     @Reminder
     void close() {
         sales.delete();
+    }
+
+    public int planAudit(String id) {
+        context.createReminder("audit", Schedule.after(Duration.ofMillis(1)), id);
+        return sales();
+    }
+
+    @Reminder
+    @Transactional
+    void audit(String id) {
+        sell(id);
+        TransactionSynchronizationManager.registerSynchronization(new TransactionSynchronization() {
+            @Override
+            public void afterCommit() {
+                throw new IllegalStateException("nobody to tell");
+            }
+        });
     }
 
     private int count() {

@@ -2,6 +2,7 @@ package com.example.ledger;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.awaitility.Awaitility.await;
 
 import dev.inlay.InlayRuntime;
 import dev.inlay.actor.ActorClient;
@@ -42,10 +43,10 @@ class TransactionalStateOfActorsTests extends SharedLedgers {
                 String.class);
     }
 
-    private static boolean hasReminder(RunningLedger ledger, String till) {
+    private static boolean hasReminder(RunningLedger ledger, String till, String name) {
         return ledger.bean(InlayRuntime.class)
                 .client(RawActorClient.class)
-                .getReminder(new ActorKey("Till", till), "close")
+                .getReminder(new ActorKey("Till", till), name)
                 .onErrorComplete()
                 .blockOptional(LIMIT)
                 .isPresent();
@@ -79,7 +80,7 @@ class TransactionalStateOfActorsTests extends SharedLedgers {
                 .hasMessageContaining("no commit");
 
         assertThat(storedSales(ledger, "failing")).containsExactly("1");
-        assertThat(hasReminder(ledger, "failing")).isFalse();
+        assertThat(hasReminder(ledger, "failing", "close")).isFalse();
         assertThat(sell(ledger, "failing", "failing-2").block(LIMIT)).isEqualTo(2);
     }
 
@@ -90,7 +91,7 @@ class TransactionalStateOfActorsTests extends SharedLedgers {
                 .isEqualTo(1);
 
         assertThat(storedSales(ledger, "late")).containsExactly("2");
-        assertThat(hasReminder(ledger, "late")).isTrue();
+        assertThat(hasReminder(ledger, "late", "close")).isTrue();
     }
 
     @ParameterizedTest(autoCloseArguments = false)
@@ -102,5 +103,14 @@ class TransactionalStateOfActorsTests extends SharedLedgers {
 
         assertThat(storedSales(ledger, "called")).containsExactly("2");
         assertThat(List.of("called-1", "called-2")).allMatch(ledger::hasRow);
+    }
+
+    @ParameterizedTest(autoCloseArguments = false)
+    @MethodSource("blocking")
+    void a_reminder_that_fails_after_its_commit_is_not_repeated(RunningLedger ledger) {
+        call(ledger, "audited", "planAudit", "audited-1").block(LIMIT);
+
+        await().atMost(LIMIT).until(() -> ledger.hasRow("audited-1") && !hasReminder(ledger, "audited", "audit"));
+        assertThat(storedSales(ledger, "audited")).containsExactly("1");
     }
 }

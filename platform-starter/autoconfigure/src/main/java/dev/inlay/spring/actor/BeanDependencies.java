@@ -52,10 +52,15 @@ final class BeanDependencies implements ActorDependencies, ReminderMethods {
         Set<String> names = new LinkedHashSet<>();
         MethodParameter injected = MethodParameter.forParameter(parameter);
         Object value = resolve(injected.getContainingClass(), new DependencyDescriptor(injected, true), names);
-        if (value != null && !names.isEmpty() && names.stream().allMatch(beans::isSingleton)) {
+        if (value != null && !names.isEmpty() && names.stream().allMatch(this::isSingleton)) {
             singletons.put(parameter, value);
         }
         return value;
+    }
+
+    /** What Spring provides without a bean, such as its {@code ApplicationEventPublisher}, has a name that no bean has. */
+    private boolean isSingleton(String name) {
+        return beans.containsBean(name) && beans.isSingleton(name);
     }
 
     /** Fails if a field or setter of an actor cannot be injected. */

@@ -90,6 +90,7 @@ record RunTransactionListener(@Nullable JdbcRunTransactions jdbc, RouteTransacti
         SupervisedRun run = Objects.requireNonNull(SupervisedRun.current());
         run.transactions().checkCommit(open);
         if (!transaction.isReadOnly()) {
+            open.markWritable();
             if (open.isOwn() && jdbc != null) {
                 jdbc.checkNotAborted(run.name());
             }

@@ -1,5 +1,6 @@
 package dev.inlay.spring.outbox;
 
+import dev.inlay.internal.call.StatementDriver;
 import java.sql.SQLException;
 import java.sql.Statement;
 import java.util.List;
@@ -19,25 +20,16 @@ record StatementCancellation(Thread thread, ConnectionHandle connection) impleme
     @Override
     public void run() {
         // Unless the thread is in a statement, asking a lazy proxy or Hibernate for the connection could open one.
-        List<StackTraceElement> stack = List.of(thread.getStackTrace());
         try {
-            if (isIn(stack, "org.postgresql.jdbc.")) {
-                call("org.postgresql.PGConnection", "cancelQuery");
-            } else if (isIn(stack, "org.mariadb.jdbc.")) {
-                call("org.mariadb.jdbc.Connection", "cancelCurrentQuery");
-            } else if (isIn(stack, "com.mysql.cj.jdbc.")) {
-                cancelOpenStatements();
+            switch (StatementDriver.executingOn(thread)) {
+                case POSTGRESQL -> call("org.postgresql.PGConnection", "cancelQuery");
+                case MARIADB -> call("org.mariadb.jdbc.Connection", "cancelCurrentQuery");
+                case MYSQL -> cancelOpenStatements();
+                case null -> {}
             }
         } catch (ReflectiveOperationException | SQLException | RuntimeException e) {
             LOG.debug("The statement of a stopped run cannot be cancelled", e);
         }
-    }
-
-    private static boolean isIn(List<StackTraceElement> stack, String driver) {
-        return stack.stream()
-                .map(StackTraceElement::getClassName)
-                .anyMatch(name ->
-                        name.startsWith(driver) && (name.endsWith("Statement") || name.endsWith("StatementImpl")));
     }
 
     private void call(String typeName, String method) throws ReflectiveOperationException, SQLException {

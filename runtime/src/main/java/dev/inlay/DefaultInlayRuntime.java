@@ -179,9 +179,9 @@ final class DefaultInlayRuntime implements InlayRuntime {
                 // Changes of configuration go to each subscriber, so they are no work that another instance could do.
                 block -> !topology.isClient() || block instanceof ConfigurationBlock);
         blocks.findClient(RuleDirectory.User.class).ifPresent(topology::shareRoutingRules);
-        blocks.findClient(KeptEvents.class)
-                .ifPresent(
-                        events -> events.deliverTo(receiverOf(TopicRegistry.class), receiverOf(BindingRegistry.class)));
+        if (blocks.findClient(KeptEvents.class).orElse(null) instanceof KeptEvents events) {
+            events.deliverTo(receiverOf(TopicRegistry.class), receiverOf(BindingRegistry.class));
+        }
         blocks.findClient(Contracts.class).ifPresent(topology::shareContracts);
         this.hotReload =
                 hotReload(builder, manifests.usable(), new RuntimeReload(builder, policies, blocks, this::replacePlan));

@@ -77,6 +77,16 @@ final class StartManifests {
         }
     }
 
+    private static @Nullable String similarName(ComponentManifest component, List<ComponentManifest> configured) {
+        String block = component.type().substring(0, component.type().indexOf('.') + 1);
+        return SimilarNames.find(
+                component.name(),
+                configured.stream()
+                        .filter(other -> other.type().regionMatches(true, 0, block, 0, block.length()))
+                        .map(ComponentManifest::name)
+                        .toList());
+    }
+
     /** Warns if a default component is used although another one of its building block has a similar name, which may be a typo. */
     private void logDefaults(List<ComponentManifest> defaults) {
         List<ComponentManifest> configured = new ArrayList<>(builder.components);
@@ -84,12 +94,8 @@ final class StartManifests {
                 .resources(ResourceKind.COMPONENT)
                 .forEach(resource -> configured.add(ComponentManifest.readLeniently(resource)));
         for (ComponentManifest component : defaults) {
-            String block = component.type().substring(0, component.type().indexOf('.') + 1);
-            List<String> others = configured.stream()
-                    .filter(other -> other.type().regionMatches(true, 0, block, 0, block.length()))
-                    .map(ComponentManifest::name)
-                    .toList();
-            String similar = SimilarNames.find(component.name(), others);
+            // Most applications configure none, and their start need not load the classes of the search.
+            String similar = configured.isEmpty() ? null : similarName(component, configured);
             if (similar == null) {
                 LOG.atLevel(builder.stepLevel)
                         .log("The default component {} is used ({})", component.displayName(), component.source());

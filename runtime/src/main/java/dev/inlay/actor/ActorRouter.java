@@ -19,10 +19,8 @@ import dev.inlay.peer.PeerException;
 import dev.inlay.peer.internal.RuntimeActorCalls;
 import dev.inlay.placement.ActorLocation;
 import dev.inlay.placement.Placement;
-import dev.inlay.resiliency.OperationTimeoutException;
 import dev.inlay.resiliency.Policy;
 import dev.inlay.resiliency.ResiliencyPolicies;
-import dev.inlay.resiliency.StatusCode;
 import dev.inlay.scheduler.JobData;
 import dev.inlay.telemetry.ActorListener;
 import dev.inlay.telemetry.Telemetry;
@@ -53,8 +51,6 @@ final class ActorRouter implements IncomingActorCalls, RuntimeActorCalls {
     private static final Logger LOG = LoggerFactory.getLogger("dapr.runtime.actor");
 
     static final String CHAIN_HEADER = "Dapr-Reentrancy-Id";
-
-    private static final StatusCode DEADLINE_EXCEEDED = StatusCode.grpc(4);
 
     /** What a call holds beside its body and its texts, in bytes. */
     private static final int CALL_OVERHEAD = 2048;
@@ -259,10 +255,7 @@ final class ActorRouter implements IncomingActorCalls, RuntimeActorCalls {
         if (error instanceof CallQueue.TooDeepException) {
             return InlayException.of(ActorError.STACK_DEPTH);
         }
-        String text = ActorError.INVOKE.text(ErrorMessages.of(error));
-        boolean isTimeout = error instanceof OperationTimeoutException
-                || (error instanceof PeerException peer && peer.statusCode().equals(DEADLINE_EXCEEDED));
-        return isTimeout ? new CallTimeoutException(text, error) : new InlayException(ActorError.INVOKE, text, error);
+        return CallTimeoutException.orOtherFailure(error);
     }
 
     private <T> Mono<T> withRetries(ActorKey actor, Supplier<Mono<T>> attempt) {

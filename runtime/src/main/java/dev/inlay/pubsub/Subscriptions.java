@@ -5,6 +5,7 @@ import dev.inlay.app.InitEndpoint;
 import dev.inlay.app.TopicCallbacks;
 import dev.inlay.block.BlockContext;
 import dev.inlay.codec.TypeRef;
+import dev.inlay.component.ComponentHandle;
 import dev.inlay.component.Fault;
 import dev.inlay.error.ErrorMessages;
 import dev.inlay.internal.contract.Contracts;
@@ -123,11 +124,15 @@ final class Subscriptions implements TopicRegistry, ListenerRegistry, KeptEvents
     /** A database keeps its dead letters itself. */
     @Override
     public boolean mayKeepEvents() {
-        return handlers.subscriptions().stream()
-                .map(each -> context.components().find(MessageBroker.class, each.pubsub()))
-                .anyMatch(broker -> broker != null
-                        && !DeadLetters.isInMemory(broker)
-                        && OwnDeadLetters.placeOf(broker.ifReady()) != OwnDeadLetters.Place.TOPIC);
+        for (Subscription each : handlers.subscriptions()) {
+            ComponentHandle<MessageBroker> broker = context.components().find(MessageBroker.class, each.pubsub());
+            if (broker != null
+                    && !DeadLetters.isInMemory(broker)
+                    && OwnDeadLetters.placeOf(broker.ifReady()) != OwnDeadLetters.Place.TOPIC) {
+                return true;
+            }
+        }
+        return false;
     }
 
     @Override

@@ -24,6 +24,7 @@ final class TransactionalTurn implements JoinableTurn {
 
     private volatile @Nullable Saving saving;
     private volatile boolean hasFailedToSave;
+    private volatile boolean isCancelled;
 
     /** @param done ends after the commit */
     private record Saving(JoinedSave joined, CompletableFuture<Void> done) {}
@@ -55,6 +56,10 @@ final class TransactionalTurn implements JoinableTurn {
     }
 
     private Mono<Void> begin(JoinedSave joined) {
+        // The method may have ignored its interrupt, and the actor may have a later turn by now.
+        if (isCancelled) {
+            return Mono.error(cancellation());
+        }
         saving = new Saving(joined, save.apply(joined).doOnError(joined::fail).toFuture());
         return joined.execute().doOnError(_ -> hasFailedToSave = true);
     }
@@ -93,11 +98,16 @@ final class TransactionalTurn implements JoinableTurn {
         return Mono.fromFuture(current.done()).onErrorComplete(_ -> !hasFailedToSave);
     }
 
+    private static CancellationException cancellation() {
+        return new CancellationException("the call of the actor was cancelled");
+    }
+
     private void cancel() {
+        isCancelled = true;
         Saving current = saving;
         if (current != null) {
             current.done().cancel(false);
-            current.joined().fail(new CancellationException("the call of the actor was cancelled"));
+            current.joined().fail(cancellation());
         }
     }
 }

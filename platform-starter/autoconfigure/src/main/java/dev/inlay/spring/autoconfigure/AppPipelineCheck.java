@@ -16,13 +16,15 @@ final class AppPipelineCheck {
 
     static void run(AppMiddleware middleware) {
         Map<String, String> types = middleware.typesByName();
+        if (types.isEmpty()) {
+            return;
+        }
         String problem = "The middleware " + types.keySet()
                 + " of appHttpPipeline does not filter the calls that reach this application. With the starter, it filters only"
                 + " calls to HTTP endpoints (cure: remove it, and check incoming calls with Spring Security or a filter)";
         if (types.values().stream().anyMatch(GUARDS::contains)) {
             throw new IllegalStateException(problem);
-        } else if (!types.isEmpty()) {
-            LoggerFactory.getLogger(AppPipelineCheck.class).warn(problem);
         }
+        LoggerFactory.getLogger(AppPipelineCheck.class).warn(problem);
     }
 }

@@ -115,6 +115,9 @@ public final class DataSourceBeans {
      * @throws InvalidComponentException if that cannot be told
      */
     public boolean isMainDatabase() {
+        if (names.isEmpty()) {
+            return false;
+        }
         return Stream.<Predicate<String>>of(this::isQualified, this::isPrimary, this::isDefaultCandidate)
                 .map(rank -> names.stream().filter(rank).toList())
                 .filter(beans -> !beans.isEmpty())

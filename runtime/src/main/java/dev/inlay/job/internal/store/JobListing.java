@@ -2,7 +2,6 @@ package dev.inlay.job.internal.store;
 
 import dev.inlay.job.internal.trigger.Trigger;
 import java.time.Instant;
-import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -71,16 +70,7 @@ public interface JobListing {
 
     /** The rest of a queue. A page is read only after the previous one was consumed, and all but the first have the full size. */
     default Flux<Step> walk(String queue, Place from, int firstPage, boolean withData) {
-        return inQueue(queue, from, firstPage, withData).flatMapMany(page -> {
-            List<Step> steps = new ArrayList<>(page.size());
-            page.forEach(job -> steps.add(new Step(
-                    job, (steps.isEmpty() ? from : steps.get(steps.size() - 1).next()).after(job))));
-            return page.size() < firstPage
-                    ? Flux.fromIterable(steps)
-                    : Flux.fromIterable(steps)
-                            .concatWith(Flux.defer(
-                                    () -> walk(queue, steps.get(firstPage - 1).next(), PAGE, withData)));
-        });
+        return Flux.defer(() -> new QueueWalk(this, queue, from, withData).read(firstPage, 1));
     }
 
     /** Merges sequences that are in this order, and reads no further than the subscriber asks for. */

@@ -373,7 +373,7 @@ final class ActorStates {
             Consumer<StateValue> onNewName) {
         StateFence.Attempt attempt = fence.begin(hasEtag(operations));
         StateValue replacement = attempt.replacement();
-        List<StoreOperation> all = new ArrayList<>(operations);
+        List<StoreOperation> all = replacement == null ? operations : new ArrayList<>(operations);
         if (replacement != null) {
             onNewName.accept(replacement);
             all.add(keys.write(component, replacement));

@@ -2,6 +2,7 @@ package dev.inlay.actor.typed;
 
 import dev.inlay.actor.ActorHost.TriggerResult;
 import dev.inlay.actor.ActorKey;
+import dev.inlay.actor.ActorTrigger;
 import dev.inlay.actor.RawActorClient;
 import dev.inlay.actor.RawActorClient.StateChange;
 import dev.inlay.actor.internal.JoinableActorState;
@@ -152,11 +153,13 @@ final class Activation {
     }
 
     /** As {@link #call}, for the trigger of a reminder, whose progress is saved with the other changes. */
-    Mono<TriggerResult> remind(String reminder, ActorMethod method, @Nullable Object[] arguments, Runnable onLost) {
+    Mono<TriggerResult> remind(
+            ActorTrigger trigger, ActorMethod method, @Nullable Object[] arguments, Runnable onLost) {
+        String reminder = trigger.name();
         if (memory.takeSuperseded(reminder)) {
             return Mono.just(TriggerResult.CONTINUE);
-        } else if (!type.constructor().takesContext() && memory.isLeftOver(reminder)) {
-            // Only the declaration can have created it, in a call that was not saved.
+        } else if (!type.constructor().takesContext() && !trigger.data().isPresent() && memory.isLeftOver(reminder)) {
+            // The declaration has created it, in a call that was not saved. One with data comes from Dapr's API.
             return Mono.just(TriggerResult.CANCEL);
         }
         Mono<TriggerResult> called = call(

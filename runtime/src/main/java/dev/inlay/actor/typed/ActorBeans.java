@@ -278,16 +278,17 @@ public final class ActorBeans implements ActorHost {
         return Mono.fromSupplier(() -> Arguments.read(method, trigger.data(), codec))
                 .onErrorMap(MethodFailure::new)
                 .delaySubscription(environment.contracts().checkData(method, trigger.data()))
-                .flatMap(arguments -> remind(actor, name, method, arguments))
+                .flatMap(arguments -> remind(actor, trigger, method, arguments))
                 .onErrorMap(ActorBeans::waitIfNotUnderstood)
                 .doOnError(MethodFailure.class, failure -> log(actor, method, failure.reason()));
     }
 
-    private Mono<TriggerResult> remind(ActorKey actor, String name, ActorMethod method, @Nullable Object[] arguments) {
-        ActiveObject object = objects.computeIfAbsent(actor, absent -> new ActiveObject(actor, name));
+    private Mono<TriggerResult> remind(
+            ActorKey actor, ActorTrigger trigger, ActorMethod method, @Nullable Object[] arguments) {
+        ActiveObject object = objects.computeIfAbsent(actor, absent -> new ActiveObject(actor, trigger.name()));
         Activation active = object.active;
         return (active == null ? Handoff.fromCaller(object.activation, DetachedScheduler.INSTANCE) : Mono.just(active))
-                .flatMap(current -> current.remind(name, method, arguments, object::removeLost));
+                .flatMap(current -> current.remind(trigger, method, arguments, object::removeLost));
     }
 
     /** Other code may read the data of the reminder and the state of its actor, so the reminder uses up no attempt. */

@@ -155,10 +155,7 @@ final class ActorMemory implements HeldValue.TurnState {
 
     /** Whether the current turn can have anything to save. */
     synchronized boolean mayHaveChanges() {
-        return !values.isEmpty()
-                || reminders != null
-                || wakeups.hasChanges()
-                || !wakeups.current().messages().isEmpty();
+        return !values.isEmpty() || reminders != null || wakeups.hasChanges() || wakeups.hasMessages();
     }
 
     /** The changes of the turn so far, which count as saved from now on. The turn goes on. */

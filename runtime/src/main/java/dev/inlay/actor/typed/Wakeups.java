@@ -201,6 +201,10 @@ final class Wakeups implements ActorContext {
         return changes != null;
     }
 
+    boolean hasMessages() {
+        return messages != null;
+    }
+
     /** What has been done to a reminder during this call, under any of its names; null for nothing. */
     ReminderProgress.@Nullable State changeOfReminder(String name) {
         ReminderProgress.State state = null;

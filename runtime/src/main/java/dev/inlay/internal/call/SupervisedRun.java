@@ -210,9 +210,10 @@ public final class SupervisedRun {
         Thread.startVirtualThread(() -> {
             if (open != null) {
                 open.cancelStatements(order);
-            }
-            while (open == null && thread() != null && StatementDriver.executingOn(ofMethod) != null) {
-                LockSupport.parkNanos(STATEMENT_POLL.toNanos());
+            } else {
+                while (thread() != null && StatementDriver.executingOn(ofMethod) != null) {
+                    LockSupport.parkNanos(STATEMENT_POLL.toNanos());
+                }
             }
             synchronized (this) {
                 if (thread != null) {

@@ -209,6 +209,19 @@ class ActorReminderTests {
     }
 
     @Test
+    void aReminderThatTheApiHasCreatedWithDataIsCalledOnAnActorWithoutState() {
+        ActorKey clock = new ActorKey("Clock", "1");
+        LocalActors clocks = new LocalActors(ClockActor.class);
+        JobKey key = new JobKey(JobTarget.actor("Clock", "1"), "strike");
+        JobData data = ReminderData.ofJson("12".getBytes(StandardCharsets.UTF_8));
+        clocks.reminders.put("strike", new Job(key, null, "0s", null, null, data, null));
+
+        clocks.remind(clock, "strike");
+
+        assertThat(clocks.state(clock)).isNotEmpty();
+    }
+
+    @Test
     void anActivationDoesNotCreateAReminderAgain() {
         actors.call(CART, "add", "1");
         actors.reminders.clear();

@@ -56,6 +56,26 @@ class TillActor {
     }
 
     @Transactional
+    public Mono<Integer> sellReactivelyAndFailCommit(String id) {
+        context.createReminder("close", Schedule.after(Duration.ofHours(1)));
+        return org.springframework.transaction.reactive.TransactionSynchronizationManager.forCurrentTransaction()
+                .doOnNext(transaction -> transaction.registerSynchronization(new FailingCommit()))
+                .then(sellReactively(id));
+    }
+
+    private static final class FailingCommit
+            implements org.springframework.transaction.reactive.TransactionSynchronization {
+        @Override
+        public Mono<Void> beforeCommit(boolean isReadOnly) {
+            return Mono.error(new IllegalArgumentException("no commit"));
+        }
+    }
+
+    public Mono<Integer> sellWithoutTransaction(String id) {
+        return Mono.fromSupplier(() -> sell(id));
+    }
+
+    @Transactional
     public int sellAndFailCommit(String id) {
         context.createReminder("close", Schedule.after(Duration.ofHours(1)));
         TransactionSynchronizationManager.registerSynchronization(new TransactionSynchronization() {

@@ -9,6 +9,8 @@ import dev.inlay.actor.ActorClient;
 import dev.inlay.actor.ActorKey;
 import dev.inlay.actor.ActorMethodException;
 import dev.inlay.actor.RawActorClient;
+import dev.inlay.error.ActorError;
+import dev.inlay.error.InlayException;
 import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Named;
@@ -47,7 +49,8 @@ class TransactionalStateOfActorsTests extends SharedLedgers {
         return ledger.bean(InlayRuntime.class)
                 .client(RawActorClient.class)
                 .getReminder(new ActorKey("Till", till), name)
-                .onErrorComplete()
+                .onErrorComplete(error ->
+                        error instanceof InlayException failure && failure.code() == ActorError.REMINDER_NOT_FOUND)
                 .blockOptional(LIMIT)
                 .isPresent();
     }
@@ -70,12 +73,12 @@ class TransactionalStateOfActorsTests extends SharedLedgers {
     }
 
     @ParameterizedTest(autoCloseArguments = false)
-    @MethodSource("blocking")
+    @MethodSource("ledgers")
     void a_failed_commit_saves_neither_state_nor_reminder(RunningLedger ledger) {
+        String method = ledger.isReactive() ? "sellReactivelyAndFailCommit" : "sellAndFailCommit";
         sell(ledger, "failing", "failing-1").block(LIMIT);
 
-        assertThatThrownBy(() -> call(ledger, "failing", "sellAndFailCommit", "failing-2")
-                        .block(LIMIT))
+        assertThatThrownBy(() -> call(ledger, "failing", method, "failing-2").block(LIMIT))
                 .isInstanceOf(ActorMethodException.class)
                 .hasMessageContaining("no commit");
 
@@ -112,5 +115,14 @@ class TransactionalStateOfActorsTests extends SharedLedgers {
 
         await().atMost(LIMIT).until(() -> ledger.hasRow("audited-1") && !hasReminder(ledger, "audited", "audit"));
         assertThat(storedSales(ledger, "audited")).containsExactly("1");
+    }
+
+    @ParameterizedTest(autoCloseArguments = false)
+    @MethodSource("blocking")
+    void a_reactive_method_does_not_join_the_jdbc_transaction_of_its_caller(RunningLedger ledger) {
+        rollBack(ledger, call(ledger, "noting", "sellWithoutTransaction", "noted-1"));
+        rollBack(ledger, call(ledger, "noting", "sellWithoutTransaction", "noted-2"));
+
+        assertThat(List.of("noted-1", "noted-2")).allMatch(ledger::hasRow);
     }
 }

@@ -5,6 +5,7 @@ import dev.inlay.pubsub.internal.TurnMessages;
 import dev.inlay.spring.outbox.CallerTransaction;
 import dev.inlay.state.internal.SqlTransaction;
 import dev.inlay.time.BlockingCalls;
+import dev.inlay.time.internal.DetachedScheduler;
 import java.util.List;
 import java.util.concurrent.Future;
 import org.aopalliance.intercept.MethodInterceptor;
@@ -15,6 +16,7 @@ import org.springframework.aop.framework.AopProxyUtils;
 import org.springframework.core.ReactiveAdapter;
 import org.springframework.core.ReactiveAdapterRegistry;
 import org.springframework.transaction.reactive.TransactionContext;
+import org.springframework.transaction.support.TransactionSynchronizationManager;
 import reactor.core.publisher.Flux;
 import reactor.core.publisher.Mono;
 import reactor.util.context.Context;
@@ -41,8 +43,12 @@ final class ActorTransactions implements ActorAdvice, MethodInterceptor {
     /** The rollback of a caller's transaction would take back the rows of the actor, but not its state. */
     @Override
     public Mono<Object> isolate(Mono<Object> call) {
-        return call.contextWrite(
+        Mono<Object> own = call.contextWrite(
                 context -> context.hasKey(TransactionContext.class) ? withoutTransaction(context) : context);
+        // A JDBC transaction is bound to the thread of the caller.
+        return Mono.defer(() -> TransactionSynchronizationManager.isActualTransactionActive()
+                ? own.subscribeOn(DetachedScheduler.INSTANCE)
+                : own);
     }
 
     /** Spring's other key is a class of the same package that is not public. */
@@ -88,7 +94,6 @@ final class ActorTransactions implements ActorAdvice, MethodInterceptor {
                 : Mono.empty());
     }
 
-    /** @param kind a reactive method may run on a thread that is in a JDBC transaction of its caller */
     private Mono<Void> save(JoinableTurn turn, ContextView subscriber, Class<? extends SqlTransaction> kind) {
         Mono<List<SqlTransaction>> open = transactions.of(subscriber);
         return open == null

@@ -402,7 +402,7 @@ final class EventEnvelope {
     CloudEvent<?> toEvent(Type dataType, JsonCodec json) {
         Map<String, Object> extensions = new LinkedHashMap<>();
         fields.forEach((name, value) -> {
-            Object plain = NAMED_ATTRIBUTES.contains(name) ? null : JSON.decode(value, Object.class);
+            Object plain = NAMED_ATTRIBUTES.contains(name) ? null : plain(value);
             if (plain != null) {
                 extensions.put(name, plain);
             }
@@ -415,6 +415,11 @@ final class EventEnvelope {
                 text("subject"),
                 EventData.decode(fields, dataType, json),
                 extensions);
+    }
+
+    /** Nearly all attributes are text, for which a parser would allocate many times their size. */
+    private static @Nullable Object plain(byte[] json) {
+        return json[0] == '"' ? JsonText.text(json) : JSON.decode(json, Object.class);
     }
 
     /** Empty if there is none. Some publishers use numbers. */

@@ -11,14 +11,10 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.params.ParameterizedClass;
-import org.junit.jupiter.params.provider.EnumSource;
 
 /** Three replicas that form a cluster in their database, with no property but the key. */
 @Tag("slow")
-@ParameterizedClass
-@EnumSource(names = {"POSTGRESQL", "MARIADB"})
-class ClusterEncryptionTests extends EncryptionKit {
+abstract class ClusterEncryptionTests extends EncryptionKit {
 
     private final Server server;
 

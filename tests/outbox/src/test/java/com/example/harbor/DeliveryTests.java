@@ -32,17 +32,13 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.params.ParameterizedClass;
-import org.junit.jupiter.params.provider.EnumSource;
 import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.jdbc.core.JdbcTemplate;
 import org.springframework.transaction.support.TransactionTemplate;
 
 /** What was accepted is handled, what was withdrawn is not, and trouble in one place stays there. */
 @Tag("slow")
-@ParameterizedClass
-@EnumSource(names = {"POSTGRESQL", "MARIADB"})
-class DeliveryTests {
+abstract class DeliveryTests {
 
     /** Below the timeout of a statement, after which a blocked instance would go on by itself. */
     private static final Duration LIMIT = Duration.ofSeconds(15);

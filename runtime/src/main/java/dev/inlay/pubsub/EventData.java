@@ -180,7 +180,7 @@ final class EventData {
         return value != null && isText(value) ? JsonText.text(value) : null;
     }
 
-    private static boolean isText(byte @Nullable [] value) {
+    static boolean isText(byte @Nullable [] value) {
         return value != null && value[0] == '"';
     }
 }

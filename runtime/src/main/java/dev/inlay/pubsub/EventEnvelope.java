@@ -419,7 +419,7 @@ final class EventEnvelope {
 
     /** Nearly all attributes are text, for which a parser would allocate many times their size. */
     private static @Nullable Object plain(byte[] json) {
-        return json[0] == '"' ? JsonText.text(json) : JSON.decode(json, Object.class);
+        return EventData.isText(json) ? JsonText.text(json) : JSON.decode(json, Object.class);
     }
 
     /** Empty if there is none. Some publishers use numbers. */
@@ -428,7 +428,7 @@ final class EventEnvelope {
         if (id == null || MessageIds.isEmpty(id)) {
             return "";
         }
-        return id[0] == '"' ? JsonText.text(id) : new String(id, StandardCharsets.UTF_8);
+        return EventData.isText(id) ? JsonText.text(id) : new String(id, StandardCharsets.UTF_8);
     }
 
     /** The fields that routing rules see. */

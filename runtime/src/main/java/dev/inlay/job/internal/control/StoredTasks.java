@@ -188,7 +188,7 @@ final class StoredTasks {
         JobListing.Place from = after == null || after.state() != state ? JobListing.Place.FIRST : after.placeIn(queue);
         Instant time = from.time();
         if (isScheduled && state != TaskState.DUE && (time == null || !time.isAfter(now))) {
-            from = new JobListing.Place(now.plus(1, ChronoUnit.MICROS), 0);
+            from = JobListing.Place.at(now.plus(1, ChronoUnit.MICROS));
         }
         return listing.walk(queue, from, firstPage, false)
                 .takeWhile(step -> !isScheduled

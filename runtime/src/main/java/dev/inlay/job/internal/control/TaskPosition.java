@@ -13,11 +13,12 @@ import org.jspecify.annotations.Nullable;
 /**
  * The place of a task in the result of a search. A page token names the place after which the page begins.
  *
- * @param tie orders the tasks with the same time: the name of a queue and the rank in that queue, or else any unique text
+ * @param tie orders the tasks with the same time: the name of a queue, the rank in that queue and the key, or else any unique text
  */
 record TaskPosition(TaskState state, Instant time, String tie) implements Comparable<TaskPosition> {
 
     private static final String SEPARATOR = "\n";
+    private static final int RANK_DIGITS = 8;
 
     static TaskPosition inQueue(TaskState state, JobListing.Step step) {
         return new TaskPosition(
@@ -25,17 +26,20 @@ record TaskPosition(TaskState state, Instant time, String tie) implements Compar
                 step.job().at(),
                 step.job().queue()
                         + SEPARATOR
-                        + HexFormat.of().toHexDigits(step.next().skipped()));
+                        + HexFormat.of().toHexDigits(step.next().skipped())
+                        + step.next().previousKey());
     }
 
     /** Where a queue continues after this position. */
     JobListing.Place placeIn(String queue) {
         String own = queue + SEPARATOR;
         if (tie.startsWith(own)) {
-            return new JobListing.Place(time, Math.max(0, HexFormat.fromHexDigits(tie.substring(own.length()))));
+            int key = Math.min(tie.length(), own.length() + RANK_DIGITS);
+            return new JobListing.Place(
+                    time, Math.max(0, HexFormat.fromHexDigits(tie, own.length(), key)), tie.substring(key));
         }
         boolean hasPassed = own.compareTo(tie) < 0;
-        return new JobListing.Place(hasPassed ? time.plus(isLatestFirst() ? -1 : 1, ChronoUnit.MICROS) : time, 0);
+        return JobListing.Place.at(hasPassed ? time.plus(isLatestFirst() ? -1 : 1, ChronoUnit.MICROS) : time);
     }
 
     private boolean isLatestFirst() {

@@ -31,14 +31,23 @@ public interface JobListing {
      *
      * @param time null for the beginning
      * @param skipped how many jobs precede the place, from that time on
+     * @param previousKey the key of the job before the place, by which a walk notices that the count is outdated; empty if unknown
      */
-    record Place(@Nullable Instant time, int skipped) {
+    record Place(@Nullable Instant time, int skipped, String previousKey) {
 
-        public static final Place FIRST = new Place(null, 0);
+        public static final Place FIRST = at(null);
+
+        /** The place before the first job with a time. */
+        public static Place at(@Nullable Instant time) {
+            return new Place(time, 0, "");
+        }
 
         /** The place that follows a job which was read at this one. */
         public Place after(Listed job) {
-            return new Place(job.at(), job.at().equals(time) ? skipped + 1 : 1);
+            return new Place(
+                    job.at(),
+                    job.at().equals(time) ? skipped + 1 : 1,
+                    job.trigger().key());
         }
     }
 

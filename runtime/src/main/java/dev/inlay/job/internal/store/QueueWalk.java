@@ -11,11 +11,13 @@ import reactor.core.publisher.Flux;
 
 /**
  * Reads a queue in pages, for one subscriber. A {@link Place} counts the jobs before it, so it would pass over another job for each of
- * those that has left the queue. Each page therefore overlaps the previous one, and must begin with a job that was read.
+ * those that has left the queue. Each page therefore overlaps the previous one, and continues after its last job that was read.
+ * If it has none, the walk goes back as far as the first job with the same time: a job is repeated rather than passed over.
  */
 final class QueueWalk {
 
     private static final int OVERLAP_GROWTH = 8;
+    private static final int MAX_OVERLAP = 512;
 
     private final JobListing listing;
     private final String queue;
@@ -31,24 +33,26 @@ final class QueueWalk {
         this.queue = queue;
         this.place = from;
         this.withData = withData;
+        read.add(from.previousKey());
     }
 
     Flux<Step> read(int size, int wantedOverlap) {
         int overlap = Math.min(wantedOverlap, place.skipped());
-        Place start = new Place(place.time(), place.skipped() - overlap);
-        return listing.inQueue(queue, start, size + overlap, withData).flatMapMany(page -> {
-            if (read.isEmpty() && overlap > 0) {
-                // The place comes from a page token, so only the time of the preceding job is known.
-                if (page.isEmpty() || !page.getFirst().at().equals(start.time())) {
-                    place = new Place(start.time(), 0);
-                    return read(size, 0);
-                }
-                read.add(page.getFirst().trigger().key());
-            } else if (start.skipped() > 0 && (page.isEmpty() || !wasRead(page.getFirst()))) {
-                return read(size, overlap * OVERLAP_GROWTH);
+        Place start = wantedOverlap > MAX_OVERLAP
+                ? Place.at(place.time())
+                : new Place(place.time(), place.skipped() - overlap, "");
+        int limit = size + Math.min(overlap, MAX_OVERLAP);
+        return listing.inQueue(queue, start, limit, withData).flatMapMany(page -> {
+            int known = page.size();
+            while (known > 0 && !wasRead(page.get(known - 1))) {
+                known--;
             }
+            if (known == 0 && start.skipped() > 0) {
+                return read(size, wantedOverlap * OVERLAP_GROWTH);
+            }
+            page.subList(0, known).forEach(job -> read.add(job.trigger().key()));
             Flux<Step> steps = Flux.fromIterable(advance(start, page));
-            return page.size() < size + overlap ? steps : steps.concatWith(Flux.defer(() -> read(JobListing.PAGE, 1)));
+            return page.size() < limit ? steps : steps.concatWith(Flux.defer(() -> read(JobListing.PAGE, 1)));
         });
     }
 

@@ -98,4 +98,17 @@ class QueueWalkTests {
 
         assertThat(walk(afterFirst)).map(Step::job).isEqualTo(queue);
     }
+
+    @Test
+    void the_next_page_has_each_job_with_the_same_time_after_earlier_ones_have_left() {
+        fill(3000, 3000);
+        Place afterHalf = walk(Place.FIRST).get(1499).next();
+        List<Listed> rest = List.copyOf(queue.subList(1500, 3000));
+
+        queue.subList(0, 100).clear();
+        assertThat(walk(afterHalf)).map(Step::job).isEqualTo(rest);
+
+        queue.subList(0, 1400).clear();
+        assertThat(walk(afterHalf)).map(Step::job).isEqualTo(rest);
+    }
 }

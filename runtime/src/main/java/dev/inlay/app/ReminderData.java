@@ -25,6 +25,14 @@ public final class ReminderData {
     /** A field that {@code BytesValue} does not have, so other readers skip it. */
     private static final int CONTEXT_FIELD = 1000;
 
+    private static final int DECLARED_FIELD = 1001;
+
+    /** The data of a reminder that a declaration has created. They count as none, and no API can create them. */
+    public static final JobData DECLARED = withField(
+            new byte[0],
+            DECLARED_FIELD,
+            UnknownFieldSet.Field.newBuilder().addVarint(1).build());
+
     private ReminderData() {}
 
     /** Data with a JSON document and the stored context of their creator. Both may be empty. */
@@ -35,12 +43,14 @@ public final class ReminderData {
         UnknownFieldSet.Field field = UnknownFieldSet.Field.newBuilder()
                 .addLengthDelimited(ByteString.copyFromUtf8(context))
                 .build();
+        return withField(document, CONTEXT_FIELD, field);
+    }
+
+    private static JobData withField(byte[] document, int number, UnknownFieldSet.Field field) {
         ByteString value = document.length == 0 ? ByteString.copyFromUtf8("null") : ByteString.copyFrom(document);
         // Appended, because setUnknownFields of this builder has another signature in protobuf 4.
-        ByteString unknown = UnknownFieldSet.newBuilder()
-                .addField(CONTEXT_FIELD, field)
-                .build()
-                .toByteString();
+        ByteString unknown =
+                UnknownFieldSet.newBuilder().addField(number, field).build().toByteString();
         return new JobData(
                 BYTES, BytesValue.of(value).toByteString().concat(unknown).toByteArray());
     }
@@ -68,13 +78,18 @@ public final class ReminderData {
                         BytesValue.of(UnsafeByteOperations.unsafeWrap(document)).toByteArray());
     }
 
+    /** Whether the method of the reminder or timer gets no data. */
+    public static boolean isEmpty(JobData data) {
+        return !data.isPresent() || data.equals(DECLARED);
+    }
+
     /**
      * The JSON document; empty if there are no data.
      *
      * @throws IllegalArgumentException if the data contain an unknown message
      */
     public static byte[] toJson(JobData data) {
-        if (!data.isPresent()) {
+        if (isEmpty(data)) {
             return new byte[0];
         }
         try {

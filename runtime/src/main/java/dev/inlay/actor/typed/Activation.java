@@ -6,6 +6,7 @@ import dev.inlay.actor.ActorTrigger;
 import dev.inlay.actor.RawActorClient;
 import dev.inlay.actor.RawActorClient.StateChange;
 import dev.inlay.actor.internal.JoinableActorState;
+import dev.inlay.app.ReminderData;
 import dev.inlay.codec.JsonCodec;
 import dev.inlay.internal.concurrent.Ending;
 import dev.inlay.pubsub.PublishRequest;
@@ -158,8 +159,8 @@ final class Activation {
         String reminder = trigger.name();
         if (memory.takeSuperseded(reminder)) {
             return Mono.just(TriggerResult.CONTINUE);
-        } else if (!type.constructor().takesContext() && !trigger.data().isPresent() && memory.isLeftOver(reminder)) {
-            // The declaration has created it, in a call that was not saved. One with data comes from Dapr's API.
+        } else if (trigger.data().equals(ReminderData.DECLARED) && memory.isLeftOver(reminder)) {
+            // The declaration has created it, in a call that was not saved.
             return Mono.just(TriggerResult.CANCEL);
         }
         Mono<TriggerResult> called = call(

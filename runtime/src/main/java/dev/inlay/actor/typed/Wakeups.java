@@ -255,10 +255,11 @@ final class Wakeups implements ActorContext {
     /** Creates what the class declares, or deletes it, unless the actor has done either itself during this call. */
     void changeByDefault(Kind kind, String name, @Nullable Schedule schedule) {
         ActorMethod method = kind == Kind.TIMER ? type.timers().methods().get(name) : null;
+        JobData data = kind == Kind.REMINDER ? ReminderData.DECLARED : JobData.NONE;
         changes()
                 .putIfAbsent(
                         new Id(kind, name),
-                        new Change(kind, name, schedule, method == null ? "" : method.name(), JobData.NONE));
+                        new Change(kind, name, schedule, method == null ? "" : method.name(), data));
     }
 
     /** Returns the changes and forgets them. */

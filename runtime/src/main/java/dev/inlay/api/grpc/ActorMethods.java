@@ -274,7 +274,7 @@ final class ActorMethods implements GrpcBlock {
         if (reminder.ttl() != null) {
             message.setTtl(reminder.ttl());
         }
-        if (reminder.data().isPresent()) {
+        if (!ReminderData.isEmpty(reminder.data())) {
             message.setData(Any.newBuilder()
                     .setTypeUrl(reminder.data().type())
                     .setValue(UnsafeByteOperations.unsafeWrap(reminder.data().value())));

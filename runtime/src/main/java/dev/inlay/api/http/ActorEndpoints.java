@@ -248,7 +248,7 @@ final class ActorEndpoints implements HttpBlock {
     }
 
     private static void writeData(JsonGenerator json, JobData data) throws IOException {
-        if (data.isPresent()) {
+        if (!ReminderData.isEmpty(data)) {
             json.writeFieldName("data");
             Json.writeDocument(json, ReminderData.toJson(data));
         }

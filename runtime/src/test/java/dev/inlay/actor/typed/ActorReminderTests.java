@@ -25,6 +25,8 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.Objects;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Reminders and timers of actor classes. */
 class ActorReminderTests {
@@ -208,12 +210,13 @@ class ActorReminderTests {
         assertThat(clocks.reminders).isEmpty();
     }
 
-    @Test
-    void aReminderThatTheApiHasCreatedWithDataIsCalledOnAnActorWithoutState() {
+    @ParameterizedTest
+    @ValueSource(strings = {"", "null", "12"})
+    void aReminderThatTheApiHasCreatedIsCalledOnAnActorWithoutState(String document) {
         ActorKey clock = new ActorKey("Clock", "1");
         LocalActors clocks = new LocalActors(ClockActor.class);
         JobKey key = new JobKey(JobTarget.actor("Clock", "1"), "strike");
-        JobData data = ReminderData.ofJson("12".getBytes(StandardCharsets.UTF_8));
+        JobData data = ReminderData.ofJson(document.getBytes(StandardCharsets.UTF_8));
         clocks.reminders.put("strike", new Job(key, null, "0s", null, null, data, null));
 
         clocks.remind(clock, "strike");

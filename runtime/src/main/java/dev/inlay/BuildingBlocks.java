@@ -9,7 +9,6 @@ import dev.inlay.component.ResourceKind;
 import dev.inlay.configuration.ConfigurationBlock;
 import dev.inlay.conversation.internal.ConversationBlock;
 import dev.inlay.crypto.CryptoBlock;
-import dev.inlay.invoke.InvokeBlock;
 import dev.inlay.job.JobBlock;
 import dev.inlay.lock.LockBlock;
 import dev.inlay.pubsub.PubsubBlock;
@@ -40,7 +39,7 @@ public final class BuildingBlocks {
                 new LockBlock(),
                 new CryptoBlock(),
                 new ConversationBlock(),
-                new InvokeBlock(),
+                Network.find().invocation(),
                 new ActorBlock(),
                 new WorkflowBlock(),
                 new PubsubBlock(),

@@ -17,8 +17,6 @@ import dev.inlay.peer.IncomingActorCalls;
 import dev.inlay.peer.NameResolver;
 import dev.inlay.peer.OutgoingActorCalls;
 import dev.inlay.peer.PeerAddress;
-import dev.inlay.peer.PeerCredentials;
-import dev.inlay.peer.PeerTransport;
 import dev.inlay.peer.internal.ActorCallEncoding;
 import dev.inlay.peer.internal.RuleDirectory;
 import dev.inlay.placement.Placement;
@@ -26,7 +24,6 @@ import dev.inlay.scheduler.JobScheduler;
 import dev.inlay.state.ActorStore;
 import dev.inlay.time.TimeSource;
 import java.util.Objects;
-import java.util.function.Function;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import reactor.core.publisher.Mono;
@@ -43,12 +40,11 @@ final class ClusterTopology implements Topology {
     private final boolean expectsPort;
     private final Mono<Void> callsDrained;
 
-    ClusterTopology(
-            InlayRuntimes.Builder builder, ClusterSettings settings, ComponentRegistry registry, String trustDomain) {
+    ClusterTopology(RuntimeBuilder builder, ClusterSettings settings, ComponentRegistry registry) {
         this.store = store(settings, registry);
         this.app = builder.options.app();
         this.isClient = settings.isClient();
-        this.cluster = new Cluster(settings, app, trustDomain, store, builder.time);
+        this.cluster = new Cluster(settings, app, store, builder.time);
         this.expectsPort = !isClient && settings.calls() != ClusterSettings.Calls.DATABASE;
         this.callsDrained = cluster.drainCalls()
                 .timeout(
@@ -90,8 +86,8 @@ final class ClusterTopology implements Topology {
     }
 
     @Override
-    public PeerCredentials credentials() {
-        return cluster.credentials();
+    public Cluster cluster() {
+        return cluster;
     }
 
     @Override
@@ -146,12 +142,6 @@ final class ClusterTopology implements Topology {
     @Override
     public Mono<Void> leave() {
         return cluster.leave().doFirst(clock::stop);
-    }
-
-    @Override
-    public PeerTransport actorTransport(PeerTransport common, Function<PeerCredentials, PeerTransport> factory) {
-        cluster.use(common);
-        return common;
     }
 
     @Override

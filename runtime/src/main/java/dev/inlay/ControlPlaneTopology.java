@@ -1,37 +1,44 @@
 package dev.inlay;
 
+import dev.inlay.component.AppIdentity;
 import dev.inlay.component.ComponentRegistry;
-import dev.inlay.job.remote.RemoteJobScheduler;
-import dev.inlay.job.remote.internal.SchedulerRules;
-import dev.inlay.peer.PeerCredentials;
-import dev.inlay.peer.ServiceConnector;
+import dev.inlay.job.JobSchedulers;
 import dev.inlay.peer.internal.RuleDirectory;
+import dev.inlay.placement.LocalPlacement;
 import dev.inlay.placement.Placement;
-import dev.inlay.placement.Placements;
 import dev.inlay.scheduler.JobScheduler;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /** An instance that is given the addresses of placement and scheduler. As in Dapr, either can be disabled; one of them can be local. */
-record ControlPlaneTopology(
-        @Nullable Placement placement, JobScheduler scheduler, PeerCredentials credentials, RuleDirectory rules)
+record ControlPlaneTopology(@Nullable Placement placement, JobScheduler scheduler, RuleDirectory rules)
         implements Topology {
 
-    static Topology of(InlayRuntimes.Builder builder, ComponentRegistry registry, ServiceConnector connector) {
-        Placement placement = Placements.create(
-                builder.placement, builder.options.app(), connector, builder.placementTimeout, builder.time);
-        JobScheduler scheduler =
-                RuntimeScheduler.configured(builder, registry, connector, RuntimeScheduler.lease(builder, registry));
-        return new ControlPlaneTopology(
-                placement,
-                RuntimeScheduler.withTakeover(scheduler, builder, registry),
-                builder.credentials,
-                scheduler instanceof RemoteJobScheduler remote ? relayedRules(builder, remote) : RuleDirectory.NONE);
-    }
+    private static final Logger LOG = LoggerFactory.getLogger("dapr.runtime.scheduler.watchhosts");
 
-    private static RuleDirectory relayedRules(InlayRuntimes.Builder builder, RemoteJobScheduler scheduler) {
-        SchedulerRules rules = new SchedulerRules(builder.options.app(), builder.time);
-        scheduler.onChannels(rules::setSchedulers);
-        return rules;
+    static Topology of(RuntimeBuilder builder, ComponentRegistry registry, RuntimeNetwork network) {
+        AppIdentity app = builder.options.app();
+        Placement placement = switch (builder.placement.mode()) {
+            case NONE -> null;
+            case LOCAL -> new LocalPlacement(app.appId());
+            case REMOTE -> network.placement(app, builder.placement, builder.placementTimeout, builder.time);
+        };
+        RuleDirectory rules = RuleDirectory.NONE;
+        JobScheduler scheduler = switch (builder.scheduler.mode()) {
+            case NONE -> {
+                LOG.warn("No scheduler host addresses provided. Scheduler disabled");
+                yield JobSchedulers.none();
+            }
+            case LOCAL -> RuntimeScheduler.local(builder, registry, RuntimeScheduler.lease(builder, registry));
+            case REMOTE -> {
+                RuntimeNetwork.RemoteScheduler remote =
+                        network.scheduler(app, builder.scheduler, builder.readiness, builder.time);
+                rules = remote.rules();
+                yield remote.jobs();
+            }
+        };
+        return new ControlPlaneTopology(placement, RuntimeScheduler.withTakeover(scheduler, builder, registry), rules);
     }
 
     @Override

@@ -1,6 +1,5 @@
 package dev.inlay;
 
-import dev.inlay.access.AccessControl;
 import dev.inlay.api.ApiBackend;
 import dev.inlay.api.Shutdown;
 import dev.inlay.app.AppChannel;
@@ -35,11 +34,7 @@ import dev.inlay.peer.NameResolution;
 import dev.inlay.peer.NameResolver;
 import dev.inlay.peer.OutgoingActorCalls;
 import dev.inlay.peer.PeerAddress;
-import dev.inlay.peer.PeerCredentials;
-import dev.inlay.peer.PeerServer;
-import dev.inlay.peer.PeerTransport;
-import dev.inlay.peer.RemoteActors;
-import dev.inlay.peer.RemoteApps;
+import dev.inlay.peer.PortServer;
 import dev.inlay.peer.internal.ActorCallEncoding;
 import dev.inlay.peer.internal.RuleDirectory;
 import dev.inlay.pubsub.RawPublishClient;
@@ -52,17 +47,14 @@ import dev.inlay.time.TimeSource;
 import dev.inlay.time.internal.ApplicationCode;
 import dev.inlay.time.internal.DetachedThreads;
 import java.net.InetSocketAddress;
-import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.atomic.AtomicBoolean;
-import java.util.function.Function;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.event.Level;
 import reactor.core.publisher.Mono;
 import reactor.core.scheduler.Schedulers;
-import reactor.netty.resources.LoopResources;
 
 /**
  * Creates the parts of the runtime and manages their lifecycle.
@@ -72,16 +64,11 @@ import reactor.netty.resources.LoopResources;
  */
 final class DefaultInlayRuntime implements InlayRuntime {
 
-    /** The timeout for closing the event loops. They close immediately if nothing uses them. */
-    private static final Duration EVENT_LOOPS_TIMEOUT = Duration.ofSeconds(2);
-
     private final RuntimeOptions options;
     private final ComponentRegistry registry;
     private final Topology topology;
-    private final LoopResources loops;
-    private final boolean ownsLoops;
-    private final PeerTransport transport;
-    private final PeerTransport actorTransport;
+    private final RuntimeNetwork network;
+    private final Peers peers;
     private final Telemetry telemetry;
     private final TimeSource time;
     private final InternalPort port;
@@ -90,13 +77,10 @@ final class DefaultInlayRuntime implements InlayRuntime {
     private final AtomicBoolean isSchedulerStarted = new AtomicBoolean();
     private final Runnable renewPolicies;
     private final BlockInstances blocks;
-    private final AccessControl access;
     private final MetadataClient metadata;
-    private final PeerCredentials credentials;
     private final Readiness readiness;
     private final Readiness.Part runtimeReady;
     private final @Nullable HotReload hotReload;
-    private final GrpcProxyFactory proxies;
     private final Level stepLevel;
 
     /** Null if Netty, gRPC and the keys start with the runtime, and the port opens with {@link #serve}. */
@@ -114,15 +98,14 @@ final class DefaultInlayRuntime implements InlayRuntime {
     private volatile boolean isServeRequested;
     private volatile boolean hasServed;
 
-    static DefaultInlayRuntime of(InlayRuntimes.Builder builder) {
+    static DefaultInlayRuntime of(RuntimeBuilder builder) {
         return new DefaultInlayRuntime(builder, new StartManifests(builder, builder.initialManifests()));
     }
 
-    private DefaultInlayRuntime(InlayRuntimes.Builder builder, StartManifests manifests) {
+    private DefaultInlayRuntime(RuntimeBuilder builder, StartManifests manifests) {
         this.plan = manifests.usable().checked();
         this.options = builder.options;
-        this.ownsLoops = builder.loops == null;
-        this.loops = builder.loops == null ? LoopResources.create("inlay") : builder.loops;
+        this.network = builder.network().open();
         this.registry = new ComponentRegistry(plan.components());
         registry.setInvalid(manifests.ignored());
         this.stepLevel = builder.stepLevel;
@@ -131,30 +114,36 @@ final class DefaultInlayRuntime implements InlayRuntime {
                 plan.nameResolver() == null ? null : registry.find(NameResolver.class, plan.nameResolver());
         this.telemetry = builder.effectiveTelemetry();
         this.time = builder.time;
-        this.topology = Topology.of(builder, registry, plan.access().trustDomain(), loops);
-        this.credentials = topology.credentials();
+        this.topology = Topology.of(builder, registry, network);
         this.readiness = builder.readiness;
         this.runtimeReady = readiness.part("runtime");
-        this.access = topology.accessControl(plan.access());
         this.port = new InternalPort(options, builder.environment, nameResolver, topology);
-        Function<PeerCredentials, PeerTransport> transports = keys -> new PeerTransport(
-                loops, keys, options.maxBodySize(), builder.codec, telemetry.clientCallListener(), builder.time);
-        this.transport = transports.apply(credentials);
-        this.actorTransport = topology.actorTransport(transport, transports);
-        boolean awaitsDemand =
-                builder.opensPortWhenNeeded && plan.manifests().configuration().nameResolution() == null;
-        boolean callsThroughDatabase =
-                builder.cluster != null && builder.cluster.calls() == ClusterSettings.Calls.DATABASE;
-        boolean isLazy = (awaitsDemand || callsThroughDatabase) && topology.deferNetwork();
-        this.lazyNetwork = isLazy ? new LazyNetwork(topology, transport, Mono.defer(this::openPort), time) : null;
-        if (builder.defersDefaultComponents) {
-            plan.optionalComponents(!isLazy).forEach(registry::defer);
-        }
         NameResolution resolution = new NameResolution(
                 topology.nameResolver(nameResolver),
                 builder.time,
                 count -> ThreadLocalRandom.current().nextInt(count));
         ReplaceablePolicies policies = new ReplaceablePolicies(plan.policies());
+        this.peers = network.peers(new Peers.Setup(
+                options,
+                port.host(),
+                resolution,
+                () -> channel,
+                topology.accessControl(plan.access()),
+                policies,
+                topology.cluster(),
+                builder.isClusterMember(),
+                builder.codec,
+                telemetry,
+                time));
+        boolean awaitsDemand =
+                builder.opensPortWhenNeeded && plan.manifests().configuration().nameResolution() == null;
+        boolean callsThroughDatabase =
+                builder.cluster != null && builder.cluster.calls() == ClusterSettings.Calls.DATABASE;
+        boolean isLazy = (awaitsDemand || callsThroughDatabase) && topology.deferNetwork();
+        this.lazyNetwork = isLazy ? new LazyNetwork(topology, peers, Mono.defer(this::openPort), time) : null;
+        if (builder.defersDefaultComponents) {
+            plan.optionalComponents(!isLazy).forEach(registry::defer);
+        }
         this.renewPolicies = () -> policies.replaceWith(RuntimePlan.policies(builder, plan.manifests()));
         this.actorStore = new ActorStore(registry, builder.defaultActorStore);
         this.scheduler = new EncryptingScheduler(topology.scheduler(), actorStore.keysOfWork());
@@ -171,7 +160,7 @@ final class DefaultInlayRuntime implements InlayRuntime {
                         () -> channel,
                         builder.disabledInitEndpoints,
                         Pipelines.of(plan.manifests().configuration(), registry).app(),
-                        new RemoteApps(options.app(), port.host(), transport, resolution, builder.time),
+                        peers,
                         scheduler,
                         actorServices(builder),
                         options.maxBodySize(),
@@ -187,22 +176,20 @@ final class DefaultInlayRuntime implements InlayRuntime {
                 hotReload(builder, manifests.usable(), new RuntimeReload(builder, policies, blocks, this::replacePlan));
         this.metadata = new DefaultMetadata(
                 options.app(), version(), registry, this::resources, builder.appConnection, this::subscriptionErrors);
-        this.proxies = new GrpcProxyFactory(options.app(), () -> channel, transport, resolution, policies, time);
     }
 
     private KeptEvents.@Nullable Receiver receiverOf(Class<?> client) {
         return blocks.findClient(client).orElse(null) instanceof KeptEvents.Receiver receiver ? receiver : null;
     }
 
-    private ActorServices actorServices(InlayRuntimes.Builder builder) {
-        Supplier<OutgoingActorCalls> remote =
-                new Lazy<>(() -> new RemoteActors(options.app(), actorTransport, builder.codec, options.maxBodySize()));
+    private ActorServices actorServices(RuntimeBuilder builder) {
+        Supplier<OutgoingActorCalls> remote = new Lazy<>(peers::actors);
         return new ActorServices(
                 topology.placement(),
                 builder.placementTimeout,
                 builder.defaultActorStore,
                 topology.actorCalls(
-                        lazyNetwork == null ? remote.get() : new DeferredActorCalls(transport.whenStarted(), remote),
+                        lazyNetwork == null ? remote.get() : new DeferredActorCalls(peers.whenStarted(), remote),
                         () -> blocks.client(IncomingActorCalls.class),
                         new ActorCallEncoding(
                                 actorStore::sealCall, actorStore::openCall, builder.codec, options.maxBodySize())),
@@ -241,7 +228,7 @@ final class DefaultInlayRuntime implements InlayRuntime {
     }
 
     private @Nullable HotReload hotReload(
-            InlayRuntimes.Builder builder, UsableManifests<RuntimePlan> initial, RuntimeReload target) {
+            RuntimeBuilder builder, UsableManifests<RuntimePlan> initial, RuntimeReload target) {
         if (builder.reloadListener == null || !initial.checked().reloads()) {
             return null;
         }
@@ -269,7 +256,7 @@ final class DefaultInlayRuntime implements InlayRuntime {
                 .then(Mono.when(
                         Mono.fromRunnable(this::startScheduler),
                         registry.start(),
-                        lazyNetwork == null ? transport.prepare() : Mono.empty()))
+                        lazyNetwork == null ? onBlockingThread(peers::prepare) : Mono.empty()))
                 .then(topology.join());
         return ApplicationCode.guard(steps).doOnError(failure -> port.release()).doOnSuccess(done -> {
             started = true;
@@ -309,25 +296,14 @@ final class DefaultInlayRuntime implements InlayRuntime {
     /** A port that opens later is no step of the start. */
     private Mono<Void> openPort() {
         return ApplicationCode.guard(
-                port.open(this::server, transport.whenStarted(), hasServed ? Level.INFO : stepLevel, () -> {
+                port.open(this::server, peers.whenStarted(), hasServed ? Level.INFO : stepLevel, () -> {
                     readinessChanged();
                     blocks.portOpened();
                 }));
     }
 
-    private PeerServer server(InetSocketAddress listen) {
-        return new PeerServer(
-                options.app(),
-                listen,
-                () -> channel,
-                loops,
-                credentials,
-                options.maxBodySize(),
-                access,
-                blocks.client(IncomingActorCalls.class),
-                telemetry,
-                time,
-                proxies.create());
+    private PortServer server(InetSocketAddress listen) {
+        return peers.server(listen, blocks.client(IncomingActorCalls.class));
     }
 
     @Override
@@ -382,9 +358,8 @@ final class DefaultInlayRuntime implements InlayRuntime {
                 .then(registry.close())
                 .then(Mono.defer(blocks::close))
                 .then(lazyNetwork == null ? Mono.empty() : lazyNetwork.stopStarting())
-                .then(Mono.<Void>fromRunnable(this::closeTransports).subscribeOn(Schedulers.boundedElastic()))
-                .then(Mono.defer(
-                        () -> ownsLoops ? loops.disposeLater(Duration.ZERO, EVENT_LOOPS_TIMEOUT) : Mono.empty()))
+                .then(onBlockingThread(peers::close))
+                .then(Mono.defer(network::close))
                 .doFinally(signal -> {
                     started = false;
                     readiness.setOutboundReady(false);
@@ -407,9 +382,8 @@ final class DefaultInlayRuntime implements InlayRuntime {
         }
     }
 
-    private void closeTransports() {
-        transport.close();
-        actorTransport.close();
+    private static Mono<Void> onBlockingThread(Runnable work) {
+        return Mono.<Void>fromRunnable(work).subscribeOn(Schedulers.boundedElastic());
     }
 
     private void stopReloading() {
@@ -427,8 +401,7 @@ final class DefaultInlayRuntime implements InlayRuntime {
 
     @Override
     public ApiBackend api(Shutdown shutdown) {
-        return new ApiBackend(
-                options.app(), registry, blocks, proxies.create(), metadata, readiness, telemetry, shutdown);
+        return new ApiBackend(options.app(), registry, blocks, peers, metadata, readiness, telemetry, shutdown);
     }
 
     @Override

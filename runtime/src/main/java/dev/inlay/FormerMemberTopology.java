@@ -2,18 +2,15 @@ package dev.inlay;
 
 import dev.inlay.cluster.ClusterSettings;
 import dev.inlay.cluster.ClusterStatus;
+import dev.inlay.cluster.internal.Cluster;
 import dev.inlay.cluster.internal.NonMember;
 import dev.inlay.component.ComponentRegistry;
 import dev.inlay.peer.IncomingActorCalls;
 import dev.inlay.peer.OutgoingActorCalls;
-import dev.inlay.peer.PeerCredentials;
-import dev.inlay.peer.PeerTransport;
-import dev.inlay.peer.ServiceConnector;
 import dev.inlay.peer.internal.ActorCallEncoding;
 import dev.inlay.placement.Placement;
 import dev.inlay.scheduler.JobScheduler;
 import dev.inlay.time.TimeSource;
-import java.util.function.Function;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import reactor.core.publisher.Mono;
@@ -26,20 +23,14 @@ final class FormerMemberTopology implements Topology {
     private final Placement placement;
     private final JobScheduler scheduler;
 
-    FormerMemberTopology(
-            InlayRuntimes.Builder builder,
-            ClusterSettings settings,
-            ComponentRegistry registry,
-            String trustDomain,
-            ServiceConnector connector) {
+    FormerMemberTopology(RuntimeBuilder builder, ClusterSettings settings, ComponentRegistry registry) {
         this.nonMember = new NonMember(
                 settings,
                 builder.options.app(),
-                trustDomain,
                 ClusterTopology.store(settings, registry),
                 builder.options.gracePeriod(),
                 builder.time);
-        this.alone = StandaloneTopology.of(builder, registry, connector, nonMember.asSource());
+        this.alone = StandaloneTopology.of(builder, registry, nonMember.asSource());
         this.placement = nonMember.placement(alone.placement());
         this.scheduler = nonMember.scheduler(alone.scheduler());
     }
@@ -55,15 +46,8 @@ final class FormerMemberTopology implements Topology {
     }
 
     @Override
-    public PeerCredentials credentials() {
-        return alone.credentials();
-    }
-
-    @Override
-    public PeerTransport actorTransport(PeerTransport common, Function<PeerCredentials, PeerTransport> factory) {
-        PeerTransport transport = factory.apply(nonMember.cluster().credentials());
-        nonMember.cluster().use(transport);
-        return transport;
+    public Cluster cluster() {
+        return nonMember.cluster();
     }
 
     @Override

@@ -4,7 +4,7 @@ import dev.inlay.component.ComponentHandle;
 import dev.inlay.peer.HostAddress;
 import dev.inlay.peer.NameResolver;
 import dev.inlay.peer.PeerAddress;
-import dev.inlay.peer.PeerServer;
+import dev.inlay.peer.PortServer;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.util.concurrent.atomic.AtomicReference;
@@ -31,7 +31,7 @@ final class InternalPort {
     private volatile Mono<Void> closed = Mono.empty();
 
     /** @param server null if the instance serves through the database alone */
-    private record Serving(@Nullable PeerServer server, PeerAddress address) {}
+    private record Serving(@Nullable PortServer server, PeerAddress address) {}
 
     InternalPort(
             RuntimeOptions options,
@@ -105,7 +105,7 @@ final class InternalPort {
      * @param level of the line that reports the address
      * @param opened is called between the two
      */
-    Mono<Void> open(Function<InetSocketAddress, PeerServer> servers, Mono<Void> network, Level level, Runnable opened) {
+    Mono<Void> open(Function<InetSocketAddress, PortServer> servers, Mono<Void> network, Level level, Runnable opened) {
         return topology.join().then(Mono.defer(() -> {
             PeerAddress withoutPort = topology.addressWithoutPort();
             if (withoutPort != null) {
@@ -117,7 +117,7 @@ final class InternalPort {
         }));
     }
 
-    private Mono<Void> listen(PeerServer server, Level level, Runnable opened) {
+    private Mono<Void> listen(PortServer server, Level level, Runnable opened) {
         release();
         return server.start().flatMap(port -> {
             PeerAddress address = new PeerAddress(host.address(), port);
@@ -147,7 +147,7 @@ final class InternalPort {
         Serving open = serving.getAndSet(null);
         if (open != null) {
             closing.run();
-            PeerServer server = open.server();
+            PortServer server = open.server();
             closed = Mono.when(unregister(), topology.unregister())
                     .then(server == null ? Mono.empty() : server.stop(options.gracePeriod()))
                     .cache();

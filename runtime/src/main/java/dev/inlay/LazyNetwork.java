@@ -1,6 +1,5 @@
 package dev.inlay;
 
-import dev.inlay.peer.PeerTransport;
 import dev.inlay.time.TimeSource;
 import reactor.core.publisher.Mono;
 
@@ -18,15 +17,15 @@ final class LazyNetwork {
     private volatile boolean mayOpenPort = true;
 
     /** @param opening opens the port and registers it */
-    LazyNetwork(Topology topology, PeerTransport transport, Mono<Void> opening, TimeSource time) {
+    LazyNetwork(Topology topology, Peers peers, Mono<Void> opening, TimeSource time) {
         this.topology = topology;
-        this.libraries = new LazyStart(Mono.fromRunnable(transport::prepareBlocking), time);
+        this.libraries = new LazyStart(Mono.fromRunnable(peers::prepare), time);
         this.port = new LazyStart(opening, time);
         // Never closed, because a shutdown would then wait for a database that may be down.
         LazyStart keys = new LazyStart(Mono.defer(topology::loadKeys), time);
         Mono<Void> start = Mono.when(libraries.start(), keys.start()).doOnSuccess(done -> isStarted = true);
         this.started = Mono.defer(() -> isStarted ? Mono.empty() : start);
-        transport.startOnFirstCall(started);
+        peers.startOnFirstCall(started);
     }
 
     /** Allows the port to open. Completes when it is open, or at once if nobody needs it now. */

@@ -57,7 +57,7 @@ record RuntimePlan(
      *
      * @throws InvalidManifestException with all faults
      */
-    static RuntimePlan of(InlayRuntimes.Builder builder, Manifests manifests) {
+    static RuntimePlan of(RuntimeBuilder builder, Manifests manifests) {
         List<Resource> resources = manifests.resources();
         ConfigurationManifest configuration = manifests.configuration();
         List<Fault> faults = new ArrayList<>();
@@ -109,13 +109,13 @@ record RuntimePlan(
     }
 
     private static @Nullable ComponentManifest nameResolver(
-            ConfigurationManifest configuration, InlayRuntimes.Builder builder) {
+            ConfigurationManifest configuration, RuntimeBuilder builder) {
         ConfigurationManifest.NameResolution chosen = configuration.nameResolution();
         return chosen == null ? builder.nameResolver : chosen.asComponent();
     }
 
     private static ComponentManifests componentManifests(
-            InlayRuntimes.Builder builder, List<Resource> resources, @Nullable ComponentManifest nameResolver) {
+            RuntimeBuilder builder, List<Resource> resources, @Nullable ComponentManifest nameResolver) {
         List<ComponentManifest> all = new ArrayList<>(ComponentManifest.allOf(resources));
         all.addAll(builder.components);
         if (builder.cluster != null) {
@@ -144,12 +144,12 @@ record RuntimePlan(
     }
 
     static ValidatedComponents check(
-            InlayRuntimes.Builder builder, ConfigurationManifest configuration, List<ComponentManifest> components) {
+            RuntimeBuilder builder, ConfigurationManifest configuration, List<ComponentManifest> components) {
         return ComponentRegistry.builder(builder.options.app(), builder.time, builder.codec)
                 .categoryFields(BuildingBlocks.componentFields(builder.blocks()))
                 .factories(builder.factories)
                 .factoryDecorator(builder.factoryDecorator)
-                .eventLoops(builder.loops)
+                .initContext(builder.network().componentContext())
                 .applicationKeys(builder.keys)
                 .manifests(components)
                 .denied(configuration.deniedComponents())
@@ -159,7 +159,7 @@ record RuntimePlan(
     }
 
     /** New policies, whose circuit breakers are closed. */
-    static ResiliencyPolicies policies(InlayRuntimes.Builder builder, Manifests manifests) {
+    static ResiliencyPolicies policies(RuntimeBuilder builder, Manifests manifests) {
         List<Resource> resources = manifests.resources(ResourceKind.RESILIENCY);
         if (resources.isEmpty()) {
             // Without loading Resilience4j.

@@ -19,7 +19,7 @@ import java.util.function.UnaryOperator;
  * @param replacePlan sets the plan in use, and returns the previous one
  */
 record RuntimeReload(
-        InlayRuntimes.Builder builder,
+        RuntimeBuilder builder,
         ReplaceablePolicies policies,
         BlockInstances blocks,
         UnaryOperator<RuntimePlan> replacePlan)

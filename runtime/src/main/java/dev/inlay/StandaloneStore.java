@@ -32,7 +32,7 @@ public final class StandaloneStore {
 
     private static final String DEFAULT_SECRET_STORE = "kubernetes";
 
-    private final InlayRuntimes.Builder builder;
+    private final RuntimeBuilder builder;
     private final ComponentRegistry registry;
     private final ResiliencyPolicies policies;
     private final SecretScopes scopes;
@@ -43,7 +43,7 @@ public final class StandaloneStore {
      *
      * @throws InvalidManifestException with the faults of these components, and of the Configuration
      */
-    public StandaloneStore(InlayRuntimes.Builder builder, String name) {
+    public StandaloneStore(RuntimeBuilder builder, String name) {
         this.builder = builder;
         Manifests manifests = builder.initialManifests();
         List<Fault> faults = new ArrayList<>();
@@ -87,7 +87,7 @@ public final class StandaloneStore {
         }
     }
 
-    private static ResiliencyPolicies policies(InlayRuntimes.Builder builder, Manifests manifests) {
+    private static ResiliencyPolicies policies(RuntimeBuilder builder, Manifests manifests) {
         try {
             return RuntimePlan.policies(builder, manifests);
         } catch (InvalidManifestException loggedByTheRuntime) {

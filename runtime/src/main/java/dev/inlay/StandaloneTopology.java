@@ -5,8 +5,6 @@ import dev.inlay.cluster.internal.LeasedPlacement;
 import dev.inlay.cluster.internal.SoleInstance;
 import dev.inlay.component.ComponentRegistry;
 import dev.inlay.job.internal.move.FormerCluster;
-import dev.inlay.peer.PeerCredentials;
-import dev.inlay.peer.ServiceConnector;
 import dev.inlay.placement.LocalPlacement;
 import dev.inlay.placement.Placement;
 import dev.inlay.scheduler.JobScheduler;
@@ -21,22 +19,16 @@ import org.jspecify.annotations.Nullable;
 record StandaloneTopology(
         Placement placement,
         JobScheduler scheduler,
-        PeerCredentials credentials,
         @Nullable SoleInstance sole) implements Topology {
 
     /** @param former null unless the application leaves a cluster */
-    static StandaloneTopology of(
-            InlayRuntimes.Builder builder,
-            ComponentRegistry registry,
-            ServiceConnector connector,
-            @Nullable FormerCluster former) {
+    static StandaloneTopology of(RuntimeBuilder builder, ComponentRegistry registry, @Nullable FormerCluster former) {
         StoreLease lease = RuntimeScheduler.lease(builder, registry);
-        JobScheduler scheduler = RuntimeScheduler.configured(builder, registry, connector, lease);
+        JobScheduler scheduler = RuntimeScheduler.local(builder, registry, lease);
         String appId = builder.options.app().appId();
         return new StandaloneTopology(
                 lease == null ? new LocalPlacement(appId) : new LeasedPlacement(appId, lease),
                 RuntimeScheduler.withTakeover(scheduler, builder, registry, former),
-                builder.credentials,
                 lease == null ? null : new SoleInstance(builder.options.app(), lease, builder.time));
     }
 

@@ -26,7 +26,7 @@ final class StartManifests {
 
     private static final Logger LOG = LoggerFactory.getLogger(InlayRuntime.class);
 
-    private final InlayRuntimes.Builder builder;
+    private final RuntimeBuilder builder;
     private final List<InvalidComponent> ignored = new ArrayList<>();
     private final UsableManifests<RuntimePlan> usable;
 
@@ -38,7 +38,7 @@ final class StartManifests {
      *     dev.inlay.component.reload.ManifestSource#hasIndependentResources() independent} and only components are
      *     invalid
      */
-    StartManifests(InlayRuntimes.Builder builder, Manifests manifests) {
+    StartManifests(RuntimeBuilder builder, Manifests manifests) {
         this.builder = builder;
         this.usable = usable(manifests);
         ignored.addAll(InvalidComponent.among(usable.invalid()));

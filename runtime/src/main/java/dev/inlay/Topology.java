@@ -3,6 +3,7 @@ package dev.inlay;
 import dev.inlay.access.AccessControl;
 import dev.inlay.cluster.ClusterSettings;
 import dev.inlay.cluster.ClusterStatus;
+import dev.inlay.cluster.internal.Cluster;
 import dev.inlay.cluster.internal.InstanceSigns;
 import dev.inlay.component.ComponentHandle;
 import dev.inlay.component.ComponentRegistry;
@@ -11,21 +12,16 @@ import dev.inlay.peer.IncomingActorCalls;
 import dev.inlay.peer.NameResolver;
 import dev.inlay.peer.OutgoingActorCalls;
 import dev.inlay.peer.PeerAddress;
-import dev.inlay.peer.PeerCredentials;
-import dev.inlay.peer.PeerTransport;
 import dev.inlay.peer.ServiceAddresses;
-import dev.inlay.peer.ServiceConnector;
 import dev.inlay.peer.internal.ActorCallEncoding;
 import dev.inlay.peer.internal.RuleDirectory;
 import dev.inlay.placement.Placement;
 import dev.inlay.scheduler.JobScheduler;
 import dev.inlay.time.TimeSource;
 import java.util.Optional;
-import java.util.function.Function;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import reactor.core.publisher.Mono;
-import reactor.netty.resources.LoopResources;
 
 /**
  * How an instance works together with others: not at all, in a cluster through a database, or under a control plane. It provides the parts
@@ -34,20 +30,18 @@ import reactor.netty.resources.LoopResources;
 sealed interface Topology permits StandaloneTopology, FormerMemberTopology, ClusterTopology, ControlPlaneTopology {
 
     /** Chooses the topology, and creates its parts without connecting to anything. */
-    static Topology of(
-            InlayRuntimes.Builder builder, ComponentRegistry registry, String trustDomain, LoopResources loops) {
+    static Topology of(RuntimeBuilder builder, ComponentRegistry registry, RuntimeNetwork network) {
         ClusterSettings cluster = builder.cluster;
         if (cluster != null && builder.isClusterMember()) {
-            return new ClusterTopology(builder, cluster, registry, trustDomain);
+            return new ClusterTopology(builder, cluster, registry);
         }
-        ServiceConnector connector = new ServiceConnector(loops, builder.credentials);
         if (builder.placement.mode() != ServiceAddresses.Mode.LOCAL
                 || builder.scheduler.mode() != ServiceAddresses.Mode.LOCAL) {
-            return ControlPlaneTopology.of(builder, registry, connector);
+            return ControlPlaneTopology.of(builder, registry, network);
         }
         return cluster == null
-                ? StandaloneTopology.of(builder, registry, connector, null)
-                : new FormerMemberTopology(builder, cluster, registry, trustDomain, connector);
+                ? StandaloneTopology.of(builder, registry, null)
+                : new FormerMemberTopology(builder, cluster, registry);
     }
 
     /** Null if actors are disabled. */
@@ -61,8 +55,10 @@ sealed interface Topology permits StandaloneTopology, FormerMemberTopology, Clus
         return local;
     }
 
-    /** For the internal port and for calls of other instances. */
-    PeerCredentials credentials();
+    /** The cluster whose actors this instance calls; null if it has none. */
+    default @Nullable Cluster cluster() {
+        return null;
+    }
 
     /** @param configured the component that the Configuration names; null for none */
     default NameResolver nameResolver(@Nullable ComponentHandle<NameResolver> configured) {
@@ -75,7 +71,7 @@ sealed interface Topology permits StandaloneTopology, FormerMemberTopology, Clus
     }
 
     /**
-     * Leaves the {@link #credentials} to {@link #loadKeys}, and the port to {@link #openPortWhenNeeded}. Must precede {@link #join}.
+     * Leaves the keys to {@link #loadKeys}, and the port to {@link #openPortWhenNeeded}. Must precede {@link #join}.
      *
      * @return false, without an effect, if every instance of this topology needs the network
      */
@@ -83,7 +79,7 @@ sealed interface Topology permits StandaloneTopology, FormerMemberTopology, Clus
         return false;
     }
 
-    /** After {@link #deferNetwork}, completes when the {@link #credentials} can be used. May be repeated only after a failure. */
+    /** After {@link #deferNetwork}, completes when the keys can be used. May be repeated only after a failure. */
     default Mono<Void> loadKeys() {
         return Mono.empty();
     }
@@ -98,7 +94,7 @@ sealed interface Topology permits StandaloneTopology, FormerMemberTopology, Clus
         return Mono.empty();
     }
 
-    /** Completes when the {@link #credentials} can be used, unless they are deferred. Can be called again. */
+    /** Completes when the keys can be used, unless they are deferred. Can be called again. */
     default Mono<Void> join() {
         return Mono.empty();
     }
@@ -119,19 +115,9 @@ sealed interface Topology permits StandaloneTopology, FormerMemberTopology, Clus
     }
 
     /**
-     * The transport for calls of actors. Is called once, before {@link #join}.
-     *
-     * @param common that of all other calls, with the {@link #credentials}
-     * @param factory creates another one, which the caller closes
-     */
-    default PeerTransport actorTransport(PeerTransport common, Function<PeerCredentials, PeerTransport> factory) {
-        return common;
-    }
-
-    /**
      * The calls of actors in other instances. Is called once, before {@link #join}.
      *
-     * @param network those through the {@link #actorTransport}
+     * @param network those through the internal ports
      * @param local serves the calls that arrive without the internal port
      */
     default OutgoingActorCalls actorCalls(

@@ -182,8 +182,9 @@ class RuntimeReloadTests implements ReloadListener, ComponentFactory {
     }
 
     private static void awaitPolicies(InlayRuntime running, String... names) {
-        await().atMost(LIMIT).untilAsserted(() -> assertThat(metadata(running).resiliencies())
-                .containsExactly(names));
+        await().atMost(LIMIT)
+                .untilAsserted(
+                        () -> assertThat(metadata(running).resiliencies()).containsExactly(names));
     }
 
     @Test
@@ -196,8 +197,10 @@ class RuntimeReloadTests implements ReloadListener, ComponentFactory {
 
         awaitComponents(running, "a (parts.test/v1)", "b (parts.test/v1)");
         await().atMost(LIMIT).until(() -> !failures.isEmpty());
-        assertThat(failures).singleElement().satisfies(failure -> assertThat(failure)
-                .hasMessageContaining("'parts.tset' is not known (did you mean parts.test?)"));
+        assertThat(failures)
+                .singleElement()
+                .satisfies(failure -> assertThat(failure)
+                        .hasMessageContaining("'parts.tset' is not known (did you mean parts.test?)"));
         assertThat(running.components()).first().satisfies(status -> {
             assertThat(status.state()).isEqualTo(ComponentStatus.State.READY);
             assertThat(status.problem()).contains("parts.tset");
@@ -307,9 +310,10 @@ class RuntimeReloadTests implements ReloadListener, ComponentFactory {
                 .withMessageContaining("100ms");
 
         write("policies.yaml", WEB_TIMEOUT.formatted("101ms"));
-        await().atMost(LIMIT).untilAsserted(() -> assertThatExceptionOfType(InlayException.class)
-                .isThrownBy(() -> call(running))
-                .withMessageContaining("101ms"));
+        await().atMost(LIMIT)
+                .untilAsserted(() -> assertThatExceptionOfType(InlayException.class)
+                        .isThrownBy(() -> call(running))
+                        .withMessageContaining("101ms"));
 
         assertThat(metadata(running).resiliencies()).containsExactly("policies");
         assertThat(restarts).isEmpty();
@@ -350,24 +354,24 @@ class RuntimeReloadTests implements ReloadListener, ComponentFactory {
     }
 
     private boolean reloads() {
-        InlayRuntimes.Builder builder = describe();
+        RuntimeBuilder builder = describe();
         return RuntimePlan.of(builder, builder.initialManifests()).reloads();
     }
 
-    private InlayRuntimes.Builder describe() {
-        return InlayRuntimes.builder(
+    private RuntimeBuilder describe() {
+        return new RuntimeBuilder(
                         RuntimeOptions.of("app").withHostAddress("127.0.0.1").withResourcesPaths(List.of(folder)))
                 .factories(List.of(this))
                 .hotReload(this, OFTEN);
     }
 
     private InlayRuntime start(ComponentManifest... defaults) {
-        InlayRuntimes.Builder builder = describe();
+        RuntimeBuilder builder = describe();
         List.of(defaults).forEach(builder::defaultComponent);
         return start(builder);
     }
 
-    private InlayRuntime start(InlayRuntimes.Builder builder) {
+    private InlayRuntime start(RuntimeBuilder builder) {
         InlayRuntime built = builder.build();
         runtime = built;
         built.start().block(LIMIT);
@@ -375,9 +379,10 @@ class RuntimeReloadTests implements ReloadListener, ComponentFactory {
     }
 
     private static void awaitComponents(InlayRuntime running, String... expected) {
-        await().atMost(LIMIT).untilAsserted(() -> assertThat(running.components())
-                .extracting(ComponentStatus::displayName)
-                .containsExactly(expected));
+        await().atMost(LIMIT)
+                .untilAsserted(() -> assertThat(running.components())
+                        .extracting(ComponentStatus::displayName)
+                        .containsExactly(expected));
     }
 
     private void write(String file, String content) throws IOException {

@@ -6,14 +6,13 @@ import dev.inlay.component.AppIdentity;
 import dev.inlay.component.ComponentLookup;
 import dev.inlay.health.Readiness;
 import dev.inlay.metadata.MetadataClient;
-import dev.inlay.peer.GrpcProxy;
 import dev.inlay.telemetry.Telemetry;
 
 /**
  * What the HTTP and gRPC APIs call.
  *
  * @param clients the clients of the building blocks
- * @param proxy forwards calls of other gRPC services to the applications that they name
+ * @param network has the proxy for calls of other gRPC services
  * @param shutdown stops the runtime
  */
 @InternalApi
@@ -21,7 +20,7 @@ public record ApiBackend(
         AppIdentity app,
         ComponentLookup components,
         BlockClients clients,
-        GrpcProxy proxy,
+        BlockClients network,
         MetadataClient metadata,
         Readiness readiness,
         Telemetry telemetry,

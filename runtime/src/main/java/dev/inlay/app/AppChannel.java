@@ -4,7 +4,6 @@ import dev.inlay.annotation.InternalApi;
 import dev.inlay.message.InvokeRequest;
 import dev.inlay.message.InvokeResponse;
 import dev.inlay.message.MessageHeaders;
-import io.grpc.Channel;
 import org.jspecify.annotations.Nullable;
 import reactor.core.publisher.Mono;
 
@@ -24,11 +23,8 @@ public interface AppChannel {
      */
     Mono<InvokeResponse> invoke(InvokeRequest request);
 
-    /**
-     * The channel for calls to the application's own gRPC services. It removes the caller's {@code dapr-api-token} and
-     * adds the runtime's. Null if the application does not speak gRPC.
-     */
-    default @Nullable Channel grpc() {
+    /** Null if the application does not speak gRPC. */
+    default @Nullable GrpcCallbacks grpc() {
         return null;
     }
 

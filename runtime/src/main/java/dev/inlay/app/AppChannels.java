@@ -107,7 +107,7 @@ public final class AppChannels {
         Channel services = ClientInterceptors.intercept(connection, new AppTokenInterceptor(options.apiToken()));
         return new AppConnection(
                 options,
-                new GrpcApplication(guarded(options, client, health), services),
+                new WithServices(guarded(options, client, health), new GrpcServices(services)),
                 health,
                 port,
                 connection.close());
@@ -130,7 +130,7 @@ public final class AppChannels {
     }
 
     /** Adds the channel for the application's own gRPC services. */
-    private record GrpcApplication(AppChannel application, Channel grpc) implements AppChannel {
+    private record WithServices(AppChannel application, GrpcCallbacks grpc) implements AppChannel {
 
         @Override
         public Mono<InvokeResponse> invoke(InvokeRequest request) {

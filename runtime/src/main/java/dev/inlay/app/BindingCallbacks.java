@@ -1,58 +1,31 @@
 package dev.inlay.app;
 
-import com.google.protobuf.Empty;
-import com.google.protobuf.UnsafeByteOperations;
 import dev.inlay.annotation.InternalApi;
-import dev.inlay.grpc.ReactiveCalls;
 import dev.inlay.message.MessageHeaders;
-import dev.inlay.protocol.internal.api.AppCallbackGrpc;
-import dev.inlay.protocol.internal.api.DaprAppCallbackProtos.BindingEventRequest;
-import dev.inlay.protocol.internal.api.DaprAppCallbackProtos.BindingEventResponse;
-import io.grpc.Channel;
-import io.grpc.ClientInterceptors;
-import io.grpc.stub.MetadataUtils;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.atomic.AtomicBoolean;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 import reactor.core.publisher.Mono;
 
-/** The calls of input bindings to an application that speaks gRPC. Thread-safe. */
+/** The calls of input bindings to an application that speaks gRPC. They fail with an {@link AppStatusException}. Thread-safe. */
 @InternalApi
-public final class BindingCallbacks {
-
-    private static final Logger LOG = LoggerFactory.getLogger(BindingCallbacks.class);
-    private static final List<String> TRACE = List.of("traceparent", "tracestate");
-
-    private final Channel application;
-    private final AtomicBoolean hasWarned = new AtomicBoolean();
+public interface BindingCallbacks {
 
     /**
      * The response to an event.
      *
      * @param to the output bindings that are to get the data
      */
-    public record Reply(byte[] data, List<String> to, boolean isParallel) {}
-
-    private BindingCallbacks(Channel application) {
-        this.application = application;
-    }
+    record Reply(byte[] data, List<String> to, boolean isParallel) {}
 
     /** The calls to this application; null if it speaks HTTP. */
-    public static @Nullable BindingCallbacks of(AppChannel application) {
-        Channel services = application.grpc();
-        return services == null ? null : new BindingCallbacks(services);
+    static @Nullable BindingCallbacks of(AppChannel application) {
+        GrpcCallbacks services = application.grpc();
+        return services == null ? null : services.bindings();
     }
 
     /** Whether the application lists a binding. One that does not implement the method lists none. */
-    public Mono<Boolean> lists(String binding) {
-        return ReactiveCalls.unary(
-                        application, AppCallbackGrpc.getListInputBindingsMethod(), Empty.getDefaultInstance())
-                .map(response -> response.getBindingsList().contains(binding))
-                .onErrorReturn(TopicCallbacks::isUnimplemented, false);
-    }
+    Mono<Boolean> lists(String binding);
 
     /**
      * Delivers an event.
@@ -60,29 +33,5 @@ public final class BindingCallbacks {
      * @param metadata is part of the message
      * @param headers of these, the call gets the trace context
      */
-    public Mono<Reply> deliver(String binding, byte[] data, Map<String, String> metadata, MessageHeaders headers) {
-        MessageHeaders.Builder trace = MessageHeaders.builder();
-        TRACE.forEach(name -> headers.all(name).forEach(value -> trace.set(name, value)));
-        BindingEventRequest event = BindingEventRequest.newBuilder()
-                .setName(binding)
-                .setData(UnsafeByteOperations.unsafeWrap(data))
-                .putAllMetadata(metadata)
-                .build();
-        Channel traced = ClientInterceptors.intercept(
-                application, MetadataUtils.newAttachHeadersInterceptor(AppMetadata.ofEvent(trace.build())));
-        return ReactiveCalls.unary(traced, AppCallbackGrpc.getOnBindingEventMethod(), event)
-                .map(response -> reply(binding, response));
-    }
-
-    private Reply reply(String binding, BindingEventResponse response) {
-        if (response.getStatesCount() > 0 && !hasWarned.getAndSet(true)) {
-            LOG.warn(
-                    "The states in responses to events of binding {} are not saved, as in Dapr (cure: use the state API)",
-                    binding);
-        }
-        return new Reply(
-                response.getData().toByteArray(),
-                response.getToList(),
-                response.getConcurrency() == BindingEventResponse.BindingEventConcurrency.PARALLEL);
-    }
+    Mono<Reply> deliver(String binding, byte[] data, Map<String, String> metadata, MessageHeaders headers);
 }

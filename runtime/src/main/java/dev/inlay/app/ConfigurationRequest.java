@@ -17,7 +17,7 @@ import reactor.core.publisher.Mono;
 @InternalApi
 public final class ConfigurationRequest {
 
-    private static final Logger LOG = LoggerFactory.getLogger(AppChannels.class);
+    private static final Logger LOG = LoggerFactory.getLogger(ConfigurationRequest.class);
     private static final TypeRef<Map<String, Object>> DOCUMENT = new TypeRef<>() {};
 
     /** The size limit of the document, in bytes. */

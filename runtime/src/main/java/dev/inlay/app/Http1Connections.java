@@ -1,10 +1,10 @@
 package dev.inlay.app;
 
 import dev.inlay.app.internal.Loops;
-import dev.inlay.internal.http.Verbs;
 import dev.inlay.message.InvokeRequest;
 import dev.inlay.message.InvokeResponse;
 import dev.inlay.message.MessageBody;
+import dev.inlay.message.Verbs;
 import dev.inlay.time.TimeSource;
 import io.netty.channel.Channel;
 import io.netty.channel.EventLoop;

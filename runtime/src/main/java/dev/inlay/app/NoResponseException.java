@@ -1,7 +1,6 @@
 package dev.inlay.app;
 
 import dev.inlay.annotation.InternalApi;
-import io.grpc.Status;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -24,11 +23,6 @@ public final class NoResponseException extends RuntimeException {
     public NoResponseException(String reason, boolean mayHaveBeenExecuted, @Nullable Throwable cause) {
         super(reason + (mayHaveBeenExecuted ? MAY_HAVE_BEEN_EXECUTED : ""), cause, false, false);
         this.mayHaveBeenExecuted = mayHaveBeenExecuted;
-    }
-
-    /** The exception behind a gRPC status; null if the server itself ended the call. */
-    public static @Nullable NoResponseException of(Status status) {
-        return status.getCause() instanceof NoResponseException failure ? failure : null;
     }
 
     /** Whether an error text, possibly of another instance, reports a call that may have been executed. */

@@ -12,4 +12,14 @@ public interface BlockClients {
      * @throws IllegalArgumentException if no building block has one
      */
     <T> T client(Class<T> type);
+
+    /** Has only this client. */
+    static BlockClients of(Object only) {
+        return new BlockClients() {
+            @Override
+            public <T> T client(Class<T> type) {
+                return type.cast(only);
+            }
+        };
+    }
 }

@@ -9,7 +9,6 @@ import dev.inlay.component.ComponentLookup;
 import dev.inlay.component.ResourceValueResolver;
 import dev.inlay.internal.encryption.KeySource;
 import dev.inlay.message.MessageFilter;
-import dev.inlay.peer.RemoteApps;
 import dev.inlay.resiliency.ResiliencyPolicies;
 import dev.inlay.scheduler.JobScheduler;
 import dev.inlay.telemetry.Telemetry;
@@ -29,7 +28,7 @@ import org.jspecify.annotations.Nullable;
  * @param application calls the application; returns null if it cannot be called
  * @param disabledInitEndpoints endpoints of the application that are not called at the start
  * @param appPipeline the {@code appHttpPipeline} of the Configuration
- * @param remote calls other applications
+ * @param network has what calls other applications
  * @param scheduler keeps jobs and reminders
  * @param actors what only actors need
  * @param maxBodySize the maximum size of a buffered body, in bytes
@@ -47,7 +46,7 @@ public record BlockContext(
         Supplier<? extends @Nullable AppChannel> application,
         Set<InitEndpoint> disabledInitEndpoints,
         MessageFilter appPipeline,
-        RemoteApps remote,
+        BlockClients network,
         JobScheduler scheduler,
         ActorServices actors,
         int maxBodySize,

@@ -23,7 +23,6 @@ import org.slf4j.event.Level;
 import reactor.core.Disposable;
 import reactor.core.publisher.Flux;
 import reactor.core.publisher.Mono;
-import reactor.netty.resources.LoopResources;
 import reactor.util.context.Context;
 import reactor.util.context.ContextView;
 
@@ -342,10 +341,9 @@ public final class ComponentRegistry implements ComponentLookup {
             return this;
         }
 
-        /** Offers event loops to the components: {@link Component#init} finds them in its Reactor context, under their class. */
-        @InternalApi
-        public Builder eventLoops(@Nullable LoopResources loops) {
-            initContext = loops == null ? Context.empty() : Context.of(LoopResources.class, loops);
+        /** The Reactor context of {@link Component#init}. */
+        public Builder initContext(ContextView context) {
+            initContext = context;
             return this;
         }
 

@@ -5,7 +5,6 @@ import io.grpc.CallOptions;
 import io.grpc.Channel;
 import io.grpc.ClientCall;
 import io.grpc.MethodDescriptor;
-import io.grpc.StatusRuntimeException;
 import io.grpc.stub.ClientCalls;
 import io.grpc.stub.StreamObserver;
 import org.jspecify.annotations.Nullable;
@@ -117,12 +116,5 @@ public final class ReactiveCalls {
         public void onCompleted() {
             sink.success(response);
         }
-    }
-
-    /** The status code of a call that failed; null if the error is of another kind. */
-    public static @Nullable Integer statusCode(Throwable error) {
-        return error instanceof StatusRuntimeException failed
-                ? (Integer) failed.getStatus().getCode().value()
-                : null;
     }
 }

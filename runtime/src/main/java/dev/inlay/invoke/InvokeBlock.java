@@ -8,6 +8,7 @@ import dev.inlay.block.BuildingBlock;
 import dev.inlay.component.ResourceKind;
 import dev.inlay.component.ResourceValueResolver;
 import dev.inlay.internal.http.AppMiddleware;
+import dev.inlay.peer.RemoteApps;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -43,7 +44,7 @@ public final class InvokeBlock implements BuildingBlock<List<HttpEndpointManifes
         OwnCalls own = new OwnCalls();
         InvokeClient client = InvokeClients.of(
                 context.app(),
-                context.remote(),
+                context.network().client(RemoteApps.class),
                 endpoints,
                 () -> own.track(context.application().get()),
                 context.policies(),

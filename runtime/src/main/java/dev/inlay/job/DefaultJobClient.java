@@ -7,13 +7,13 @@ import dev.inlay.codec.TypedValue;
 import dev.inlay.error.JobError;
 import dev.inlay.internal.contract.Contracts;
 import dev.inlay.internal.failure.CallerErrors;
-import dev.inlay.job.internal.DeclaredJobs;
 import dev.inlay.job.internal.run.DataTypes;
 import dev.inlay.job.internal.run.JobDefinition;
 import dev.inlay.job.internal.run.JobRegistry;
 import dev.inlay.job.internal.run.OwnKeys;
 import dev.inlay.job.internal.run.TaskListener;
 import dev.inlay.job.internal.run.TaskRecorder;
+import dev.inlay.job.internal.trigger.ReservedJobs;
 import dev.inlay.job.internal.trigger.TaskNames;
 import dev.inlay.scheduler.JobData;
 import dev.inlay.scheduler.JobHandler;
@@ -179,7 +179,7 @@ record DefaultJobClient(
     public Flux<ScheduledJob> list() {
         return jobs.list()
                 .onErrorMap(error -> CallerErrors.explain(error, "list the jobs"))
-                .filter(job -> !DeclaredJobs.isInternal(job.key().name())
+                .filter(job -> !ReservedJobs.contains(job.key().name())
                         && TaskNames.methodOf(job.key().name()) == null)
                 .map(this::scheduled);
     }

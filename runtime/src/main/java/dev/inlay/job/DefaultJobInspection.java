@@ -12,6 +12,7 @@ import dev.inlay.job.internal.control.JobSearch;
 import dev.inlay.job.internal.control.KeyBacklogs;
 import dev.inlay.job.internal.control.MethodSummary;
 import dev.inlay.job.internal.run.JobRegistry;
+import dev.inlay.job.internal.trigger.ReservedJobs;
 import dev.inlay.scheduler.JobSchedulerException;
 import java.util.Map;
 import java.util.Set;
@@ -60,7 +61,7 @@ record DefaultJobInspection(JobRegistry registry, DeclaredJobs declared) impleme
                         call(ControlCall.PAUSED, "").map(names -> Set.of(names)),
                         (page, paused) -> new JobSearch.Page(
                                 page.jobs().stream()
-                                        .filter(job -> !job.name().equals(DeclaredJobs.REGISTRY))
+                                        .filter(job -> !job.name().equals(ReservedJobs.REGISTRY))
                                         .map(job -> completed(job, paused))
                                         .toList(),
                                 page.next()));

@@ -1,11 +1,11 @@
 package dev.inlay.job;
 
 import dev.inlay.error.JobError;
-import dev.inlay.job.internal.DeclaredJobs;
 import dev.inlay.job.internal.control.CancelRequest;
 import dev.inlay.job.internal.control.ControlCall;
 import dev.inlay.job.internal.control.RunQuery;
 import dev.inlay.job.internal.run.JobRegistry;
+import dev.inlay.job.internal.trigger.ReservedJobs;
 import dev.inlay.scheduler.JobSchedulerException;
 import java.util.function.Function;
 import reactor.core.publisher.Flux;
@@ -49,7 +49,7 @@ record JobOperations(JobRegistry registry) {
     }
 
     Mono<Boolean> runNow(String name) {
-        return DeclaredJobs.isInternal(name)
+        return ReservedJobs.contains(name)
                 ? Mono.just(false)
                 : explained(
                         "run",
@@ -61,7 +61,7 @@ record JobOperations(JobRegistry registry) {
 
     /** The second report stops a run of this instance at once. */
     Mono<Boolean> cancel(String name) {
-        return DeclaredJobs.isInternal(name)
+        return ReservedJobs.contains(name)
                 ? Mono.just(false)
                 : explained(
                         "cancel",

@@ -14,6 +14,8 @@ public final class Verbs {
     /** The idempotent verbs by RFC 9110. */
     private static final Set<String> IDEMPOTENT = Set.of("GET", "HEAD", "PUT", "DELETE", "OPTIONS", "TRACE");
 
+    private static final Set<String> USUALLY_EMPTY = Set.of("GET", "HEAD", "DELETE");
+
     private Verbs() {}
 
     /** The verb in upper case; {@code POST} for unknown ones, as in Dapr. */
@@ -25,5 +27,10 @@ public final class Verbs {
     /** Whether a request with this verb, in upper case, can be repeated even if it may have been executed. */
     public static boolean isIdempotent(String verb) {
         return IDEMPOTENT.contains(verb);
+    }
+
+    /** Many servers do not expect a chunked body with such a verb, and daprd announces no length for an empty body. */
+    public static boolean isUsuallyEmpty(String verb) {
+        return USUALLY_EMPTY.contains(verb);
     }
 }

@@ -1,6 +1,7 @@
 package dev.inlay.metrics;
 
 import dev.inlay.annotation.InternalApi;
+import dev.inlay.block.RuntimeMetrics;
 import dev.inlay.component.AppIdentity;
 import dev.inlay.component.InitListener;
 import dev.inlay.error.ErrorCode;
@@ -22,7 +23,7 @@ import org.slf4j.LoggerFactory;
  * <p>Thread-safe. Costs a few map look-ups for each request.
  */
 @InternalApi
-public final class DaprMetrics {
+public final class DaprMetrics implements RuntimeMetrics {
 
     private static final Logger LOG = LoggerFactory.getLogger(DaprMetrics.class);
 
@@ -69,17 +70,17 @@ public final class DaprMetrics {
         return http.client();
     }
 
-    /** Measures operations on components and service invocation, in addition to the given telemetry. */
+    @Override
     public Telemetry telemetry(Telemetry other) {
         return new MeteredTelemetry(other, app, meters, this::error, time);
     }
 
-    /** Measures resiliency policies. */
+    @Override
     public PolicyListener policies() {
         return policies;
     }
 
-    /** Counts components. */
+    @Override
     public InitListener components() {
         return new InitListener() {
             @Override

@@ -1,11 +1,12 @@
 package dev.inlay.operator;
 
-import dev.inlay.InlayRuntimes;
+import dev.inlay.RuntimeBuilder;
 import dev.inlay.annotation.InternalApi;
 import dev.inlay.component.ComponentManifest;
 import dev.inlay.component.Manifests;
 import dev.inlay.component.ResourceSource;
 import dev.inlay.component.reload.ManifestSource;
+import dev.inlay.network.GrpcNetwork;
 import dev.inlay.peer.PeerCredentials;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
@@ -40,8 +41,8 @@ public final class ControlPlaneSettings {
     /**
      * Configures a runtime with its credentials and, in a cluster, with manifests, name resolution and secret store.
      */
-    public InlayRuntimes.Builder applyTo(InlayRuntimes.Builder builder) {
-        builder.credentials(credentials);
+    public RuntimeBuilder applyTo(RuntimeBuilder builder) {
+        builder.network(GrpcNetwork.of(builder).withCredentials(credentials));
         if (source == null || manifests == null) {
             return builder;
         }

@@ -43,13 +43,13 @@ record EncodedActorCalls(
         byte[] body = Objects.requireNonNullElse(request.body().bufferedBytes(), new byte[0]);
         return streams.apply(address, new ActorMessage(ActorMessage.STREAM, envelope(type, id, request, body)).write())
                 .map(bytes -> response(success(bytes)))
-                .onErrorMap(NoResponseException.class, PeerException::unanswered);
+                .onErrorMap(NoResponseException.class, PeerErrors::unanswered);
     }
 
     private Mono<ActorMessage> call(PeerAddress address, int tag, byte[] content) {
         return calls.apply(address, new ActorMessage(tag, content).write())
                 .map(EncodedActorCalls::success)
-                .onErrorMap(NoResponseException.class, PeerException::unanswered);
+                .onErrorMap(NoResponseException.class, PeerErrors::unanswered);
     }
 
     private static byte[] envelope(String type, String id, InvokeRequest request, byte[] body) {
@@ -64,7 +64,7 @@ record EncodedActorCalls(
     private static ActorMessage success(byte[] bytes) {
         ActorMessage response = ActorMessage.read(bytes);
         if (response.tag() != ActorMessage.OK) {
-            throw PeerException.of(response.tag(), new String(response.content(), StandardCharsets.UTF_8));
+            throw PeerErrors.of(response.tag(), new String(response.content(), StandardCharsets.UTF_8), null);
         }
         return response;
     }

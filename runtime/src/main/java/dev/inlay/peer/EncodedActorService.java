@@ -4,6 +4,7 @@ import dev.inlay.component.AppIdentity;
 import dev.inlay.message.InvokeRequest;
 import dev.inlay.message.InvokeResponse;
 import dev.inlay.message.MessageBody;
+import dev.inlay.peer.internal.ActorStatusException;
 import dev.inlay.peer.internal.RuntimeActorCalls;
 import dev.inlay.protocol.internal.peer.InternalInvokeRequest;
 import dev.inlay.protocol.internal.peer.Reminder;
@@ -13,7 +14,7 @@ import reactor.core.publisher.Flux;
 import reactor.core.publisher.Mono;
 
 /**
- * Serves {@link EncodedActorCalls} as {@link ServiceInvocationService} serves the calls of a connection.
+ * Serves {@link EncodedActorCalls} as the internal port serves the calls of a connection.
  *
  * @param app that of this instance, and of every caller
  * @param actors must also be {@link RuntimeActorCalls}
@@ -58,8 +59,8 @@ record EncodedActorService(AppIdentity app, IncomingActorCalls actors, int maxBo
     }
 
     private static Mono<ActorMessage> failure(Throwable error) {
-        var status = ServiceInvocationService.actorFailure(error);
-        String text = Objects.requireNonNullElse(status.getDescription(), "");
-        return Mono.just(new ActorMessage(status.getCode().value(), text.getBytes(StandardCharsets.UTF_8)));
+        ActorStatusException failure = ActorStatusException.of(error);
+        String text = Objects.requireNonNullElse(failure.getMessage(), "");
+        return Mono.just(new ActorMessage(failure.code().number(), text.getBytes(StandardCharsets.UTF_8)));
     }
 }

@@ -2,7 +2,6 @@ package dev.inlay.peer;
 
 import dev.inlay.annotation.InternalApi;
 import dev.inlay.error.ErrorMessages;
-import dev.inlay.message.GrpcOutcome;
 import io.grpc.Status;
 
 /** Formats failed gRPC calls as Go's gRPC library does. Dapr's error texts contain this format. */
@@ -14,7 +13,7 @@ public final class GoStatus {
     /** Formats the status, as {@code rpc error: code = PermissionDenied desc = identity does not match}. */
     public static String text(Throwable failure) {
         Status status = Status.fromThrowable(failure);
-        return text(status.getCode(), reason(failure));
+        return PeerErrors.text(status.getCode().value(), reason(failure));
     }
 
     /** The first line of the description and the root cause, without the code. */
@@ -29,7 +28,15 @@ public final class GoStatus {
         return status.getDescription() == null ? "" : status.getDescription();
     }
 
-    static String text(Status.Code code, String description) {
-        return "rpc error: code = " + GrpcOutcome.name(code.value()) + " desc = " + description;
+    /** The exception for a call of another instance that has ended with this status. */
+    static PeerException toException(Status status) {
+        return PeerErrors.of(status.getCode().value(), status.getDescription(), status.getCause());
+    }
+
+    /** The status that the other instance returned, for a caller that speaks gRPC, too. */
+    public static Status of(PeerException failure) {
+        return Status.fromCodeValue(failure.peerStatus().number())
+                .withDescription(failure.description())
+                .withCause(failure.getCause());
     }
 }

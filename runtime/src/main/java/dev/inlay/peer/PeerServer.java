@@ -28,7 +28,7 @@ import reactor.netty.resources.LoopResources;
  * <p>Thread-safe.
  */
 @InternalApi
-public final class PeerServer {
+public final class PeerServer implements PortServer {
 
     private final GrpcServer server;
     private final CalleeStreams reused;
@@ -107,6 +107,7 @@ public final class PeerServer {
      *
      * @return the port; fails with {@link IllegalStateException} if it is in use
      */
+    @Override
     public Mono<Integer> start() {
         return server.start()
                 .doFirst(() -> revocations.update(credentials.revocations().subscribe(any -> closeConnections())))
@@ -122,6 +123,7 @@ public final class PeerServer {
      * Rejects new calls, waits for current ones, and cancels those that remain after the grace period. Completes when
      * the port is closed. Can be called again.
      */
+    @Override
     public Mono<Void> stop(Duration gracePeriod) {
         return server.stop(gracePeriod).doFirst(reused::stop).doFirst(revocations::dispose);
     }

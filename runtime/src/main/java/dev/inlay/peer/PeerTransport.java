@@ -3,6 +3,7 @@ package dev.inlay.peer;
 import dev.inlay.annotation.InternalApi;
 import dev.inlay.codec.JsonCodec;
 import dev.inlay.component.AppIdentity;
+import dev.inlay.error.ErrorCode;
 import dev.inlay.internal.concurrent.Lazy;
 import dev.inlay.message.InvokeRequest;
 import dev.inlay.message.InvokeResponse;
@@ -14,7 +15,6 @@ import io.grpc.Channel;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 import reactor.core.publisher.Mono;
-import reactor.core.scheduler.Schedulers;
 import reactor.netty.resources.LoopResources;
 
 /**
@@ -61,13 +61,8 @@ public final class PeerTransport {
         this.json = json;
     }
 
-    /** Loads in advance, outside of the event loops, what the first call needs, and starts their threads. */
-    public Mono<Void> prepare() {
-        return Mono.<Void>fromRunnable(this::prepareBlocking).subscribeOn(Schedulers.boundedElastic());
-    }
-
-    /** As {@link #prepare}, on this thread. The event loops inherit its thread-local values. */
-    public void prepareBlocking() {
+    /** Loads what the first call needs, and starts the event loops, which inherit the thread-local values of this thread. Blocks. */
+    public void prepare() {
         PeerConnections.loadGrpcExtensions();
         PeerConnections unused = connections.get();
         new PeerEventLoops(loops).prestart();
@@ -75,7 +70,7 @@ public final class PeerTransport {
 
     /** Lets each call wait for this, instead of a {@link #prepare} in advance. It must make the credentials usable, too. */
     public void startOnFirstCall(Mono<Void> preparation) {
-        start = preparation.onErrorMap(error -> PeerException.notStarted(error));
+        start = preparation.onErrorMap(error -> PeerErrors.notStarted(error));
     }
 
     /** Completes when calls can be made. Fails with {@link PeerException}. */
@@ -109,7 +104,8 @@ public final class PeerTransport {
         return afterStart(streaming)
                 .onErrorResume(
                         PeerException.class,
-                        error -> error.isUnimplemented() && request.body().isReplayable()
+                        error -> error.peerStatus() == ErrorCode.GrpcStatus.UNIMPLEMENTED
+                                        && request.body().isReplayable()
                                 ? UnaryCall.of(channel(address, callee), request, json)
                                 : Mono.error(error));
     }

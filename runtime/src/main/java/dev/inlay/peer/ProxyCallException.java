@@ -26,11 +26,12 @@ final class ProxyCallException extends RuntimeException {
 
     /** Whether the connection failed, not the call itself. An application can itself respond with UNAVAILABLE. */
     boolean isConnectionFault() {
-        return NoResponseException.of(status) != null && ImplicitRetry.isConnectionFault(status);
+        return status.getCause() instanceof NoResponseException
+                && GoStatus.toException(status).isConnectionFault();
     }
 
     /** Whether the call can be repeated without a retry policy. */
     boolean isRepeatable() {
-        return ImplicitRetry.isSafe(status, ImplicitRetry.NO_VERB);
+        return GoStatus.toException(status).isRetryable();
     }
 }

@@ -1,6 +1,7 @@
 package dev.inlay.peer;
 
 import dev.inlay.app.AppChannel;
+import dev.inlay.app.GrpcServices;
 import dev.inlay.component.AppIdentity;
 import io.grpc.Channel;
 import io.grpc.Metadata;
@@ -72,7 +73,7 @@ interface ProxyRoute {
         @Override
         public Mono<Destination> find() {
             AppChannel channel = application.get();
-            Channel grpcChannel = channel == null ? null : channel.grpc();
+            Channel grpcChannel = channel == null ? null : GrpcServices.channelOf(channel);
             if (grpcChannel == null) {
                 return Mono.error(() -> new ProxyCallException(
                         Status.UNAVAILABLE.withDescription("there is no gRPC channel to application " + app.appId()

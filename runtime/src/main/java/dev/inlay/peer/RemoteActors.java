@@ -62,7 +62,7 @@ public final class RemoteActors implements OutgoingActorCalls {
                                 .setActor(Actor.newBuilder().setActorType(type).setActorId(id))
                                 .build()))
                 .onBackpressureLatest()
-                .onErrorMap(StatusRuntimeException.class, error -> PeerException.of(Status.fromThrowable(error)))
+                .onErrorMap(StatusRuntimeException.class, error -> GoStatus.toException(Status.fromThrowable(error)))
                 .map(envelope -> ResponseEnvelope.read(
                         envelope,
                         MessageBody.of(
@@ -78,7 +78,7 @@ public final class RemoteActors implements OutgoingActorCalls {
                         ServiceInvocationGrpc.getCallActorReminderMethod(),
                         request,
                         CallerStreams.optionsFor(request))
-                .onErrorMap(StatusRuntimeException.class, error -> PeerException.of(Status.fromThrowable(error)))
+                .onErrorMap(StatusRuntimeException.class, error -> GoStatus.toException(Status.fromThrowable(error)))
                 .then();
     }
 

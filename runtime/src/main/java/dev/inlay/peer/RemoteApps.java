@@ -79,7 +79,7 @@ public final class RemoteApps {
             if (!error.isConnectionFault()) {
                 return Mono.error(failed(request, error));
             }
-            if (retries == MAX_RETRIES || !error.isRepeatable(request.verb()) || !body.isResendable()) {
+            if (retries == MAX_RETRIES || !ImplicitRetry.isSafe(error, request.verb()) || !body.isResendable()) {
                 return Mono.error(exhausted(callee, request, error, retries));
             }
             return time.pause(RETRY_DELAY)

@@ -1,12 +1,12 @@
 package dev.inlay.peer;
 
 import dev.inlay.app.internal.InvokeMessages;
-import dev.inlay.internal.http.Verbs;
 import dev.inlay.message.InvalidMethodException;
 import dev.inlay.message.InvokeRequest;
 import dev.inlay.message.MessageBody;
 import dev.inlay.message.MessageHeaders;
 import dev.inlay.message.MethodPath;
+import dev.inlay.message.Verbs;
 import dev.inlay.protocol.internal.api.CommonProtos.InvokeRequest.Builder;
 import dev.inlay.protocol.internal.peer.APIVersion;
 import dev.inlay.protocol.internal.peer.InternalInvokeRequest;

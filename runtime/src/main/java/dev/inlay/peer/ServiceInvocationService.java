@@ -2,8 +2,6 @@ package dev.inlay.peer;
 
 import com.google.protobuf.ByteString;
 import com.google.protobuf.Empty;
-import dev.inlay.error.ErrorMessages;
-import dev.inlay.error.InlayException;
 import dev.inlay.identity.SpiffeId;
 import dev.inlay.internal.actor.InternalActorTypes;
 import dev.inlay.message.InvokeRequest;
@@ -151,18 +149,12 @@ final class ServiceInvocationService extends ServiceInvocationGrpc.ServiceInvoca
         return delivered.thenReturn(Empty.getDefaultInstance());
     }
 
-    /** Dapr's instances recognize some failures by their texts. */
     static Status actorFailure(Throwable error) {
         if (error instanceof RejectedCallException rejected) {
             return rejected.status();
         }
-        if (error.getCause() instanceof ActorStatusException refused) {
-            return refused.status();
-        }
-        Status status = error instanceof InlayException known
-                ? Status.fromCodeValue(known.grpcStatus().number())
-                : Status.INTERNAL;
-        return status.withDescription(ErrorMessages.of(error));
+        ActorStatusException failure = ActorStatusException.of(error);
+        return Status.fromCodeValue(failure.code().number()).withDescription(failure.getMessage());
     }
 
     private static <T> void respond(Mono<T> call, Function<Throwable, Status> failure, StreamObserver<T> caller) {

@@ -137,7 +137,7 @@ final class StreamingCall extends ClientCall.Listener<InternalInvokeResponseStre
                 onFirstFrame(frame);
             }
         } catch (ProtocolViolationException violation) {
-            localFailure = PeerException.protocol(violation);
+            localFailure = PeerErrors.protocol(violation);
             call.cancel(violation.getMessage(), violation);
         }
     }
@@ -199,10 +199,10 @@ final class StreamingCall extends ClientCall.Listener<InternalInvokeResponseStre
         }
         Throwable fault = localFailure;
         if (fault == null && !status.isOk()) {
-            fault = PeerException.of(TargetApp.asSeenByCaller(status));
+            fault = GoStatus.toException(TargetApp.asSeenByCaller(status));
         }
         if (!responded) {
-            sink.error(fault == null ? PeerException.protocol(ProtocolViolationException.incompleteResponse()) : fault);
+            sink.error(fault == null ? PeerErrors.protocol(ProtocolViolationException.incompleteResponse()) : fault);
         } else if (fault == null) {
             receiver.complete();
         } else {

@@ -69,9 +69,9 @@ final class UnaryCall extends ClientCall.Listener<InternalInvokeResponse> {
     public void onClose(Status status, Metadata trailers) {
         InternalInvokeResponse envelope = received;
         if (!status.isOk()) {
-            sink.error(PeerException.of(TargetApp.asSeenByCaller(status)));
+            sink.error(GoStatus.toException(TargetApp.asSeenByCaller(status)));
         } else if (envelope == null || !(envelope.hasStatus() || mayBeEmpty)) {
-            sink.error(PeerException.protocol(ProtocolViolationException.incompleteResponse()));
+            sink.error(PeerErrors.protocol(ProtocolViolationException.incompleteResponse()));
         } else {
             ByteString data = envelope.getMessage().getData().getValue();
             sink.success(ResponseEnvelope.read(envelope, MessageBody.of(data.toByteArray()), json));

@@ -1,6 +1,7 @@
 package dev.inlay.pubsub;
 
 import dev.inlay.app.AppChannel;
+import dev.inlay.app.AppStatusException;
 import dev.inlay.app.TopicCallbacks;
 import dev.inlay.app.internal.AppRoute;
 import dev.inlay.block.BlockContext;
@@ -56,7 +57,7 @@ final class AppReceiver implements EventReceiver {
             return callbacks
                     .deliver(event.toMessage(trace))
                     .map(AppReceiver::status)
-                    .onErrorReturn(TopicCallbacks::isUnimplemented, DeliveryStatus.UNIMPLEMENTED);
+                    .onErrorReturn(AppStatusException::isUnimplemented, DeliveryStatus.UNIMPLEMENTED);
         }
         return post(
                 application,
@@ -85,7 +86,7 @@ final class AppReceiver implements EventReceiver {
             return callbacks
                     .deliver(batch.toMessage(trace))
                     .map(AppReceiver::known)
-                    .onErrorReturn(TopicCallbacks::isUnimplemented, all(batch, DeliveryStatus.UNIMPLEMENTED));
+                    .onErrorReturn(AppStatusException::isUnimplemented, all(batch, DeliveryStatus.UNIMPLEMENTED));
         }
         return post(
                 application,

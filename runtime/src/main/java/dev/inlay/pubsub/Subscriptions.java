@@ -362,8 +362,7 @@ final class Subscriptions implements TopicRegistry, ListenerRegistry, KeptEvents
     }
 
     private Mono<List<Subscription>> question(AppChannel application) {
-        // The class loads gRPC, which an application that speaks HTTP does not need.
-        TopicCallbacks callbacks = application.grpc() == null ? null : TopicCallbacks.of(application);
+        TopicCallbacks callbacks = TopicCallbacks.of(application);
         if (callbacks != null) {
             return retried(callbacks.subscriptions()).map(document -> read(document, false));
         }

@@ -6,7 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import dev.inlay.InlayRuntime;
-import dev.inlay.InlayRuntimes;
+import dev.inlay.RuntimeBuilder;
 import dev.inlay.RuntimeOptions;
 import dev.inlay.actor.RawActorClient.StateChange;
 import dev.inlay.app.AppChannel;
@@ -94,7 +94,7 @@ class ActorBlockTests {
             return methods.getOrDefault(method, any -> Mono.just(response(200, "\"done\"")))
                     .apply(request);
         };
-        InlayRuntime runtime = InlayRuntimes.builder(
+        InlayRuntime runtime = new RuntimeBuilder(
                         RuntimeOptions.of("shop").withHostAddress("127.0.0.1").withResourcesPaths(List.of(resources)))
                 .withoutSecondInstanceProbe()
                 .factories(List.of(store))

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import dev.inlay.InlayRuntime;
-import dev.inlay.InlayRuntimes;
+import dev.inlay.RuntimeBuilder;
 import dev.inlay.RuntimeOptions;
 import dev.inlay.actor.typed.ActorBeans;
 import dev.inlay.actor.typed.ActorClass;
@@ -128,7 +128,7 @@ class ActorOutboxTests {
         Instance() {
             TimeSource time = TimeSource.of(clock);
             ResourceSource source = ResourceSource.of("the test");
-            runtime = InlayRuntimes.builder(RuntimeOptions.of("shop").withHostAddress("127.0.0.1"))
+            runtime = new RuntimeBuilder(RuntimeOptions.of("shop").withHostAddress("127.0.0.1"))
                     .time(time)
                     .withoutSecondInstanceProbe()
                     .factories(List.of(store, this))

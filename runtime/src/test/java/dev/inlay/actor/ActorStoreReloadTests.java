@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 import static org.awaitility.Awaitility.await;
 
 import dev.inlay.InlayRuntime;
-import dev.inlay.InlayRuntimes;
+import dev.inlay.RuntimeBuilder;
 import dev.inlay.RuntimeOptions;
 import dev.inlay.app.AppHealth;
 import dev.inlay.component.ComponentStatus;
@@ -86,9 +86,10 @@ class ActorStoreReloadTests implements ReloadListener {
             assertThat(isCallable(runtime)).isTrue();
 
             Files.delete(first);
-            await().atMost(LIMIT).untilAsserted(() -> assertThat(runtime.components())
-                    .singleElement()
-                    .satisfies(store -> assertThat(store.state()).isEqualTo(ComponentStatus.State.READY)));
+            await().atMost(LIMIT)
+                    .untilAsserted(() -> assertThat(runtime.components())
+                            .singleElement()
+                            .satisfies(store -> assertThat(store.state()).isEqualTo(ComponentStatus.State.READY)));
             assertThat(isCallable(runtime)).isTrue();
             assertThat(failures).isEmpty();
             assertThat(second).exists();
@@ -109,7 +110,7 @@ class ActorStoreReloadTests implements ReloadListener {
     }
 
     private InlayRuntime build() {
-        return InlayRuntimes.builder(
+        return new RuntimeBuilder(
                         RuntimeOptions.of("shop").withHostAddress("127.0.0.1").withResourcesPaths(List.of(folder)))
                 .factories(List.of(new SharedStateStore()))
                 .hotReload(this, Duration.ofMillis(50))

@@ -3,7 +3,7 @@ package dev.inlay.actor;
 import static org.awaitility.Awaitility.await;
 
 import dev.inlay.InlayRuntime;
-import dev.inlay.InlayRuntimes;
+import dev.inlay.RuntimeBuilder;
 import dev.inlay.RuntimeOptions;
 import dev.inlay.app.AppHealth;
 import dev.inlay.component.ComponentManifest;
@@ -64,7 +64,7 @@ final class ScriptedApplication implements AutoCloseable, Telemetry, ActorListen
 
     /** @param settings further fields of {@code /dapr/config}, each after a comma */
     ScriptedApplication(Path resources, String settings) {
-        runtime = InlayRuntimes.builder(
+        runtime = new RuntimeBuilder(
                         RuntimeOptions.of("shop").withHostAddress("127.0.0.1").withResourcesPaths(List.of(resources)))
                 .factories(List.of(store))
                 .time(TimeSource.of(clock))

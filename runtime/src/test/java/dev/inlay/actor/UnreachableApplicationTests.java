@@ -5,13 +5,15 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import dev.inlay.InlayRuntime;
-import dev.inlay.InlayRuntimes;
+import dev.inlay.RuntimeBuilder;
 import dev.inlay.RuntimeOptions;
 import dev.inlay.app.AppChannel;
 import dev.inlay.app.AppChannels;
 import dev.inlay.app.AppConnection;
 import dev.inlay.app.AppHealth;
 import dev.inlay.app.AppOptions;
+import dev.inlay.app.GrpcCallbacks;
+import dev.inlay.app.GrpcServices;
 import dev.inlay.app.NoResponseException;
 import dev.inlay.codec.JsonCodec;
 import dev.inlay.codec.TypeRef;
@@ -50,7 +52,6 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.Callable;
 import java.util.concurrent.atomic.AtomicInteger;
-import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -65,7 +66,7 @@ class UnreachableApplicationTests implements AppChannel {
     private static final Duration LIMIT = Duration.ofSeconds(30);
 
     private final VirtualTimeScheduler clock = VirtualTimeScheduler.create();
-    private final InlayRuntime runtime = InlayRuntimes.builder(
+    private final InlayRuntime runtime = new RuntimeBuilder(
                     RuntimeOptions.of("shop").withHostAddress("127.0.0.1"))
             .time(TimeSource.of(clock))
             .factories(List.of(new SharedStateStore()))
@@ -101,8 +102,13 @@ class UnreachableApplicationTests implements AppChannel {
     }
 
     @Override
-    public @Nullable Channel grpc() {
-        Channel services = application.grpc();
+    public GrpcCallbacks grpc() {
+        Channel counted = countingChannel();
+        return counted == null ? null : new GrpcServices(counted);
+    }
+
+    private Channel countingChannel() {
+        Channel services = GrpcServices.channelOf(application);
         return services == null
                 ? null
                 : new Channel() {

@@ -352,7 +352,7 @@ class GrpcAppChannelTests {
             throws InterruptedException {
         connection.close().block(LIMIT);
         connection = connect(application.port(), AppOptions.Protocol.GRPC, token, null);
-        Channel channel = connection.channel().grpc();
+        Channel channel = GrpcServices.channelOf(connection.channel());
         assertThat(channel).isNotNull();
         Metadata callers = new Metadata();
         Metadata.Key<String> key = Metadata.Key.of("dapr-api-token", Metadata.ASCII_STRING_MARSHALLER);

@@ -4,7 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.awaitility.Awaitility.await;
 
 import dev.inlay.InlayRuntime;
-import dev.inlay.InlayRuntimes;
+import dev.inlay.RuntimeBuilder;
 import dev.inlay.RuntimeOptions;
 import dev.inlay.binding.internal.SequentialEvents;
 import dev.inlay.component.Component;
@@ -99,9 +99,9 @@ abstract class BindingFixture implements ComponentFactory, ReloadListener {
         return start(manifests, UnaryOperator.identity());
     }
 
-    InlayRuntime start(String manifests, UnaryOperator<InlayRuntimes.Builder> settings) throws IOException {
+    InlayRuntime start(String manifests, UnaryOperator<RuntimeBuilder> settings) throws IOException {
         write(manifests);
-        InlayRuntime built = settings.apply(InlayRuntimes.builder(RuntimeOptions.of("app")
+        InlayRuntime built = settings.apply(new RuntimeBuilder(RuntimeOptions.of("app")
                                 .withHostAddress("127.0.0.1")
                                 .withResourcesPaths(List.of(folder)))
                         .factories(List.of(this))

@@ -51,7 +51,7 @@ public final class TestBlocks {
                 () -> null,
                 Set.of(),
                 (request, next) -> next.apply(request),
-                remote,
+                BlockClients.of(remote),
                 JobSchedulers.none(),
                 new ActorServices(
                         null,

@@ -9,6 +9,7 @@ import dev.inlay.job.internal.DeclaredJobs;
 import dev.inlay.job.internal.control.ControlCall;
 import dev.inlay.job.internal.control.JobControl;
 import dev.inlay.job.internal.control.RunQuery;
+import dev.inlay.job.internal.trigger.ReservedJobs;
 import dev.inlay.scheduler.DueJob;
 import dev.inlay.scheduler.Job;
 import dev.inlay.scheduler.JobData;
@@ -58,7 +59,7 @@ class DeclaredJobsTests {
     private Map<String, String> schedules() {
         Map<String, String> schedules = new TreeMap<>();
         scheduler.jobs.forEach((name, job) -> schedules.put(name, String.valueOf(job.schedule())));
-        schedules.remove(DeclaredJobs.REGISTRY);
+        schedules.remove(ReservedJobs.REGISTRY);
         return schedules;
     }
 
@@ -93,8 +94,8 @@ class DeclaredJobsTests {
     void aJobWithoutAMethodWaitsWhileTheDeclarationsAreOfANewerFormat() {
         DeclaredJobs instance = start(Map.of());
         JobData newer = new JobData("", "{\"version\":99}".getBytes(StandardCharsets.UTF_8));
-        JobKey registry = new JobKey(JobTarget.APPLICATION, DeclaredJobs.REGISTRY);
-        scheduler.jobs.put(DeclaredJobs.REGISTRY, new Job(registry, null, null, null, null, newer, null));
+        JobKey registry = new JobKey(JobTarget.APPLICATION, ReservedJobs.REGISTRY);
+        scheduler.jobs.put(ReservedJobs.REGISTRY, new Job(registry, null, null, null, null, newer, null));
         DueJob due = new DueJob(new JobKey(JobTarget.APPLICATION, "added"), JobData.NONE);
 
         assertThatExceptionOfType(NewerFormatException.class)
@@ -171,7 +172,7 @@ class DeclaredJobsTests {
     @Test
     void declarationsOfALaterReleaseAreLeftAsTheyAre() {
         JobData later = new JobData("", "{\"version\":99}".getBytes(StandardCharsets.UTF_8));
-        put(DeclaredJobs.REGISTRY, "@daily", later);
+        put(ReservedJobs.REGISTRY, "@daily", later);
 
         start(NEW);
 
@@ -265,7 +266,7 @@ class DeclaredJobsTests {
         private Mono<Void> change(String operation, JobKey key, Runnable change) {
             return call().then(Mono.fromRunnable(() -> {
                 change.run();
-                if (!key.name().equals(DeclaredJobs.REGISTRY)) {
+                if (!key.name().equals(ReservedJobs.REGISTRY)) {
                     changes.add(operation + " " + key.name());
                 }
             }));

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
 import ch.qos.logback.classic.Level;
 import dev.inlay.InlayRuntime;
-import dev.inlay.InlayRuntimes;
+import dev.inlay.RuntimeBuilder;
 import dev.inlay.RuntimeOptions;
 import dev.inlay.app.AppChannel;
 import dev.inlay.app.AppHealth;
@@ -69,7 +69,7 @@ class JobBlockTests implements AppChannel {
 
     private InlayRuntime runtime(ServiceAddresses scheduler) {
         return JobStores.withStore(
-                        InlayRuntimes.builder(RuntimeOptions.of("orders").withHostAddress("127.0.0.1")))
+                        new RuntimeBuilder(RuntimeOptions.of("orders").withHostAddress("127.0.0.1")))
                 .time(TimeSource.of(clock))
                 .scheduler(scheduler)
                 .meters(meters)

@@ -13,6 +13,7 @@ import dev.inlay.job.internal.DormantSchedules;
 import dev.inlay.job.internal.control.ControlCall;
 import dev.inlay.job.internal.control.JobControl;
 import dev.inlay.job.internal.run.JobRegistry;
+import dev.inlay.job.internal.trigger.ReservedJobs;
 import dev.inlay.job.internal.trigger.TriggerAttempt;
 import dev.inlay.job.local.JobStores;
 import dev.inlay.job.local.LocalJobScheduler;
@@ -447,14 +448,14 @@ class ScheduleProgressTests {
         clock.advanceTimeBy(SETTLED);
         web.stop();
 
-        engine.delete(key(DormantSchedules.PREFIX + "deleted")).block();
+        engine.delete(key(ReservedJobs.DORMANT_PREFIX + "deleted")).block();
         assertThat(dormant()).containsExactly("old");
         clock.advanceTimeBy(DormantSchedules.MAX_AGE);
         new Instance(Map.of("deleted", AT_ONE, "old", AT_ONE), Map.of());
         clock.advanceTimeBy(SETTLED);
 
         assertThat(fired).isEmpty();
-        assertThat(engine.get(key(DormantSchedules.PREFIX + "old")).block()).isNull();
+        assertThat(engine.get(key(ReservedJobs.DORMANT_PREFIX + "old")).block()).isNull();
     }
 
     @Test
@@ -471,7 +472,8 @@ class ScheduleProgressTests {
         startWeb();
 
         assertThat(dormant()).containsExactlyInAnyOrderElementsOf(many.keySet());
-        assertThat(engine.get(key(DormantSchedules.PREFIX + "first")).block()).isNull();
+        assertThat(engine.get(key(ReservedJobs.DORMANT_PREFIX + "first")).block())
+                .isNull();
     }
 
     @Test

@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.inlay.codec.JsonCodec;
+import dev.inlay.error.ErrorCode;
 import dev.inlay.grpc.ReactiveCalls;
 import dev.inlay.internal.memory.MemoryBudget;
 import dev.inlay.message.InvokeRequest;
@@ -19,7 +20,6 @@ import io.grpc.ClientCall;
 import io.grpc.ConnectivityState;
 import io.grpc.Context;
 import io.grpc.Metadata;
-import io.grpc.Status;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.List;
@@ -122,8 +122,8 @@ class ActorStreamReuseTests extends StreamReuseFixture {
     @Test
     void aFailureHasTheSameCodeAndTextOnBothKindsOfStream() {
         startWithAnIdleStream();
-        script = request -> Mono.error(new IllegalStateException(
-                new ActorStatusException(Status.Code.PERMISSION_DENIED, new IllegalStateException("not yours"))));
+        script = request -> Mono.error(new IllegalStateException(new ActorStatusException(
+                ErrorCode.GrpcStatus.PERMISSION_DENIED, new IllegalStateException("not yours"))));
 
         for (int own = 2; own <= 3; own++) {
             assertThat(failureOf(call(post("")).toFuture()))

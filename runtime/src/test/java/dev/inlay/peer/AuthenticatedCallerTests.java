@@ -9,6 +9,8 @@ import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
 import dev.inlay.access.AccessControl;
 import dev.inlay.app.AppChannel;
+import dev.inlay.app.GrpcCallbacks;
+import dev.inlay.app.GrpcServices;
 import dev.inlay.codec.JsonCodec;
 import dev.inlay.component.AppIdentity;
 import dev.inlay.message.InvokeRequest;
@@ -110,8 +112,8 @@ class AuthenticatedCallerTests {
         }
 
         @Override
-        public Channel grpc() {
-            return services.channel();
+        public GrpcCallbacks grpc() {
+            return new GrpcServices(services.channel());
         }
     }
 

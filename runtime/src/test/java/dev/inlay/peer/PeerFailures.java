@@ -9,15 +9,15 @@ public final class PeerFailures {
     private PeerFailures() {}
 
     public static PeerException connectionRefused() {
-        return PeerException.of(
+        return GoStatus.toException(
                 Status.UNAVAILABLE.withCause(new NoResponseException("Connection refused", false, null)));
     }
 
     public static PeerException of(Status status) {
-        return PeerException.of(status);
+        return GoStatus.toException(status);
     }
 
     public static PeerException internal(String description) {
-        return PeerException.of(Status.INTERNAL.withDescription(description));
+        return GoStatus.toException(Status.INTERNAL.withDescription(description));
     }
 }

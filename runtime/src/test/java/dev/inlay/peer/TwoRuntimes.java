@@ -2,6 +2,7 @@ package dev.inlay.peer;
 
 import dev.inlay.access.AccessControl;
 import dev.inlay.app.AppChannel;
+import dev.inlay.app.GrpcServices;
 import dev.inlay.codec.JsonCodec;
 import dev.inlay.component.AppIdentity;
 import dev.inlay.component.Resource;
@@ -18,7 +19,6 @@ import dev.inlay.time.TimeSource;
 import io.github.resilience4j.circuitbreaker.CircuitBreakerRegistry;
 import io.github.resilience4j.retry.RetryRegistry;
 import io.github.resilience4j.timelimiter.TimeLimiterRegistry;
-import io.grpc.Channel;
 import io.grpc.ClientInterceptors;
 import io.grpc.InsecureServerCredentials;
 import io.grpc.ManagedChannel;
@@ -121,11 +121,11 @@ final class TwoRuntimes implements AutoCloseable {
     private AppChannel application() {
         Metadata token = new Metadata();
         token.put(Metadata.Key.of("dapr-api-token", Metadata.ASCII_STRING_MARSHALLER), "app-token");
-        return new GrpcOnly(
-                ClientInterceptors.intercept(app.channel(), MetadataUtils.newAttachHeadersInterceptor(token)));
+        return new GrpcOnly(new GrpcServices(
+                ClientInterceptors.intercept(app.channel(), MetadataUtils.newAttachHeadersInterceptor(token))));
     }
 
-    private record GrpcOnly(Channel grpc) implements AppChannel {
+    private record GrpcOnly(GrpcServices grpc) implements AppChannel {
 
         @Override
         public Mono<InvokeResponse> invoke(InvokeRequest request) {

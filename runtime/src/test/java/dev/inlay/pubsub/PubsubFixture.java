@@ -3,7 +3,7 @@ package dev.inlay.pubsub;
 import static org.awaitility.Awaitility.await;
 
 import dev.inlay.InlayRuntime;
-import dev.inlay.InlayRuntimes;
+import dev.inlay.RuntimeBuilder;
 import dev.inlay.RuntimeOptions;
 import dev.inlay.app.AppChannel;
 import dev.inlay.app.AppHealth;
@@ -108,7 +108,7 @@ abstract class PubsubFixture implements ComponentFactory, AppChannel {
     }
 
     final void start() {
-        InlayRuntimes.Builder builder = InlayRuntimes.builder(
+        RuntimeBuilder builder = new RuntimeBuilder(
                 RuntimeOptions.of("app").withHostAddress("127.0.0.1").withResourcesPaths(List.of(folder)));
         InlayRuntime started = (hasStore ? JobStores.withStore(builder, this) : builder.factories(List.of(this)))
                 .encryption(keys, false)

@@ -1,7 +1,8 @@
 package dev.inlay.sidecar;
 
+import dev.inlay.RuntimeBuilder;
+import dev.inlay.network.GrpcNetwork;
 import dev.inlay.InlayRuntime;
-import dev.inlay.InlayRuntimes;
 import dev.inlay.RuntimeOptions;
 import dev.inlay.api.ApiBackend;
 import dev.inlay.api.ApiConfiguration;
@@ -73,7 +74,7 @@ record SidecarParts(
     static SidecarParts assemble(SidecarOptions options, Context context) {
         TimeSource time = context.time;
         UnaryOperator<@Nullable String> environment = context.environment;
-        InlayRuntimes.Builder builder = InlayRuntimes.builder(options.runtime())
+        RuntimeBuilder builder = new RuntimeBuilder(options.runtime())
                 .schedulerFile(environment.apply("INLAY_RUN_SCHEDULER_FILE"))
                 .environment(environment)
                 .readiness(context.readiness)
@@ -88,7 +89,7 @@ record SidecarParts(
         ApiConfiguration configuration = ApiConfiguration.of(withManifests(builder, options, context), environment);
         LoopResources loops = LoopResources.create("inlay");
         Observability observability = Observability.of(options, configuration, environment, loops, time);
-        InlayRuntime runtime = builder.eventLoops(loops)
+        InlayRuntime runtime = builder.network(GrpcNetwork.of(builder).withLoops(loops))
                 .telemetry(observability.telemetry())
                 .metrics(observability.metrics())
                 .build();
@@ -117,7 +118,7 @@ record SidecarParts(
     }
 
     /** Adds the manifests from the control plane or from the folders to the builder and returns them. */
-    private static Manifests withManifests(InlayRuntimes.Builder builder, SidecarOptions options, Context context) {
+    private static Manifests withManifests(RuntimeBuilder builder, SidecarOptions options, Context context) {
         Manifests manifests = context.membership == null ? null : context.membership.manifests();
         if (manifests == null) {
             RuntimeOptions runtime = options.runtime();

@@ -1,15 +1,13 @@
 package dev.inlay.job;
 
+import dev.inlay.network.GrpcNetwork;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 import static org.awaitility.Awaitility.await;
 
 import dev.inlay.component.AppIdentity;
-import dev.inlay.component.ComponentLookup;
 import dev.inlay.health.Readiness;
-import dev.inlay.peer.PeerCredentials;
 import dev.inlay.peer.ServiceAddresses;
-import dev.inlay.peer.ServiceConnector;
 import dev.inlay.scheduler.DueJob;
 import dev.inlay.scheduler.FailurePolicy;
 import dev.inlay.scheduler.Job;
@@ -19,7 +17,6 @@ import dev.inlay.scheduler.JobScheduler;
 import dev.inlay.scheduler.JobSchedulerException;
 import dev.inlay.scheduler.JobSchedulerException.Reason;
 import dev.inlay.scheduler.JobTarget;
-import dev.inlay.state.ActorStore;
 import dev.inlay.testkit.controlplane.FakeScheduler;
 import dev.inlay.testkit.controlplane.FakeScheduler.Result;
 import dev.inlay.time.TimeSource;
@@ -50,13 +47,7 @@ class RemoteJobSchedulerTests {
     private final FakeScheduler other = new FakeScheduler();
     private final LoopResources loops = LoopResources.create("test", 1, true);
     private final Readiness readiness = new Readiness();
-    private final JobScheduler client = JobSchedulers.create(
-            ServiceAddresses.parse(server.address()),
-            new AppIdentity("orders", ""),
-            new ActorStore(ComponentLookup.none(), null),
-            new ServiceConnector(loops, PeerCredentials.plaintext()),
-            readiness,
-            TimeSource.system());
+    private final JobScheduler client = new GrpcNetwork().withLoops(loops).open().scheduler(new AppIdentity("orders", ""), ServiceAddresses.parse(server.address()), readiness, TimeSource.system()).jobs();
     private final List<DueJob> received = new CopyOnWriteArrayList<>();
 
     @BeforeEach

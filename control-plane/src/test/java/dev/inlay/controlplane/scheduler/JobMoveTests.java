@@ -1,10 +1,10 @@
 package dev.inlay.controlplane.scheduler;
 
+import dev.inlay.RuntimeBuilder;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import dev.inlay.InlayRuntime;
-import dev.inlay.InlayRuntimes;
 import dev.inlay.RuntimeOptions;
 import dev.inlay.actor.ActorKey;
 import dev.inlay.actor.RawActorClient;
@@ -123,7 +123,7 @@ class JobMoveTests {
     }
 
     private InlayRuntime start(String appId, String address, @Nullable String database) {
-        InlayRuntime runtime = InlayRuntimes.builder(RuntimeOptions.of(appId).withHostAddress("127.0.0.1"))
+        InlayRuntime runtime = new RuntimeBuilder(RuntimeOptions.of(appId).withHostAddress("127.0.0.1"))
                 .withoutSecondInstanceProbe()
                 .factories(List.of(store))
                 .component(ComponentManifest.of(

@@ -1,12 +1,12 @@
 package dev.inlay.controlplane.scheduler;
 
+import dev.inlay.RuntimeBuilder;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatNoException;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import dev.inlay.InlayRuntime;
-import dev.inlay.InlayRuntimes;
 import dev.inlay.RuntimeOptions;
 import dev.inlay.app.AppHealth;
 import dev.inlay.component.AppIdentity;
@@ -135,7 +135,7 @@ class RuleRelayTests implements ClientInterceptor {
     }
 
     private InlayRuntime runtime(String... matches) {
-        InlayRuntime runtime = InlayRuntimes.builder(RuntimeOptions.of(appId).withHostAddress("127.0.0.1"))
+        InlayRuntime runtime = new RuntimeBuilder(RuntimeOptions.of(appId).withHostAddress("127.0.0.1"))
                 .scheduler(ServiceAddresses.parse("127.0.0.1:" + shared.port()))
                 .build();
         cleanup.push(() -> runtime.stop().block(LIMIT));

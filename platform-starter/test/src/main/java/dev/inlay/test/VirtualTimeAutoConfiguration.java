@@ -1,5 +1,6 @@
 package dev.inlay.test;
 
+import dev.inlay.RuntimeBuilder;
 import dev.inlay.InlayRuntime;
 import dev.inlay.codec.JsonCodec;
 import dev.inlay.spring.InlayRuntimeCustomizer;
@@ -107,7 +108,7 @@ class VirtualTimeAutoConfiguration {
 
     @Bean
     InlayRuntimeCustomizer inlayVirtualTimeCustomizer(VirtualTime time, TestComponents components) {
-        return builder -> builder.time(TimeSource.of(time.scheduler())).factoryDecorator(components::decorate);
+        return builder -> RuntimeBuilder.of(builder).time(TimeSource.of(time.scheduler())).factoryDecorator(components::decorate);
     }
 
     @Bean

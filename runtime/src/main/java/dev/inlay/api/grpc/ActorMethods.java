@@ -24,6 +24,7 @@ import dev.inlay.message.MessageBody;
 import dev.inlay.message.MessageHeaders;
 import dev.inlay.metadata.MetadataClient;
 import dev.inlay.metadata.RuntimeMetadata;
+import dev.inlay.peer.GoStatus;
 import dev.inlay.peer.PeerException;
 import dev.inlay.protocol.internal.api.DaprActorsProtos.ActorReminder;
 import dev.inlay.protocol.internal.api.DaprActorsProtos.ExecuteActorStateTransactionRequest;
@@ -155,7 +156,7 @@ final class ActorMethods implements GrpcBlock {
     /** An error from the actor, as the instance where it is describes it: the same as for an actor in this instance. */
     private static Throwable withoutDetour(Throwable error) {
         return error.getCause() instanceof PeerException remote && !remote.isConnectionFault()
-                ? remote.toStatusException()
+                ? GoStatus.of(remote).asRuntimeException()
                 : error;
     }
 

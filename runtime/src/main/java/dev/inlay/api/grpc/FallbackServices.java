@@ -2,6 +2,7 @@ package dev.inlay.api.grpc;
 
 import dev.inlay.api.ApiBackend;
 import dev.inlay.api.internal.MissingFeature;
+import dev.inlay.peer.GrpcProxy;
 import dev.inlay.protocol.internal.api.DaprGrpc;
 import io.grpc.ForwardingServerCall.SimpleForwardingServerCall;
 import io.grpc.HandlerRegistry;
@@ -30,6 +31,7 @@ final class FallbackServices extends HandlerRegistry {
 
     private final MissingFeature missing = new MissingFeature("some newer methods of Dapr's API");
     private final ApiBackend backend;
+    private final GrpcProxy proxy;
     private final int maxSize;
     private final Map<String, ServerMethodDefinition<?, ?>> ofTaskHub = new ConcurrentHashMap<>();
     private volatile @Nullable TaskHubService taskHub;
@@ -38,6 +40,7 @@ final class FallbackServices extends HandlerRegistry {
     FallbackServices(ApiBackend backend, int maxSize) {
         this.maxSize = maxSize;
         this.backend = backend;
+        this.proxy = backend.network().client(GrpcProxy.class);
     }
 
     @Override
@@ -48,7 +51,7 @@ final class FallbackServices extends HandlerRegistry {
 
     @SuppressWarnings("unchecked") // The proxy passes on bytes.
     private ServerMethodDefinition<?, ?> define(String methodName, @Nullable String authority) {
-        var proxied = (ServerMethodDefinition<byte[], byte[]>) backend.proxy().lookupMethod(methodName, authority);
+        var proxied = (ServerMethodDefinition<byte[], byte[]>) proxy.lookupMethod(methodName, authority);
         String service = MethodDescriptor.extractFullServiceName(methodName);
         if (!TASK_HUB.equals(service) && !DaprGrpc.SERVICE_NAME.equals(service)) {
             return proxied;

@@ -1,5 +1,6 @@
 package dev.inlay.api.http;
 
+import dev.inlay.annotation.InternalApi;
 import dev.inlay.api.ApiBackend;
 import dev.inlay.api.CallLogging;
 import dev.inlay.message.InvokeRequest;
@@ -14,7 +15,8 @@ import reactor.core.publisher.Mono;
  * The part of the API that the dashboard uses: what shows an application, and what repairs its workflows, jobs and dead letters. Nothing here
  * invokes its methods, changes its state or reads a secret. Thread-safe.
  */
-final class DashboardRoutes {
+@InternalApi
+public final class DashboardRoutes {
 
     private static final Set<String> NAMES = Set.of(
             "Healthz",
@@ -72,8 +74,9 @@ final class DashboardRoutes {
 
     private final Router router;
 
-    DashboardRoutes(ApiBackend backend, boolean withCommands, TimeSource time) {
-        List<HttpBlock> blocks = HttpBlocks.of(backend);
+    /** @param withCommands whether it also answers all requests of {@code inlay workflow} and {@code inlay jobs} */
+    public DashboardRoutes(ApiBackend backend, boolean withCommands, TimeSource time) {
+        List<HttpBlock> blocks = blocks(backend);
         RuntimeEndpoints runtime = new RuntimeEndpoints(backend, blocks);
         List<Route> routes = Stream.of(
                         runtime.publicRoutes(),
@@ -100,7 +103,24 @@ final class DashboardRoutes {
                 403, "this is not possible through " + entry + " (cure: use the API, with inlay.api.enabled)"));
     }
 
-    Mono<InvokeResponse> answer(InvokeRequest request) {
+    /** The blocks that have one of these routes, or a part in the metadata that the dashboard shows. */
+    static List<HttpBlock> blocks(ApiBackend backend) {
+        return List.of(
+                new StateEndpoints(backend),
+                new PublishEndpoints(backend),
+                new TopicEndpoints(backend),
+                new ActorEndpoints(backend),
+                new JobEndpoints(backend),
+                new JobControlEndpoints(backend),
+                new FailedTriggerEndpoints(backend),
+                new WorkflowEndpoints(backend),
+                new WorkflowSearchEndpoints(backend),
+                new WorkflowQueueEndpoints(backend),
+                new WorkflowAdminEndpoints(backend));
+    }
+
+    /** Answers without a server. The method of a request is its encoded path. */
+    public Mono<InvokeResponse> answer(InvokeRequest request) {
         if (!RequestPath.isWellFormed(request.method())) {
             request.body().release();
             return Mono.just(Responses.text(400, "400 Bad Request"));

@@ -20,7 +20,7 @@ import org.slf4j.LoggerFactory;
 /** Converts errors to responses: {@code {"errorCode", "message", "details"}}. Thread-safe. */
 final class ErrorResponses {
 
-    private static final Logger LOG = LoggerFactory.getLogger(HttpApiServer.class);
+    private static final Logger LOG = LoggerFactory.getLogger(ErrorResponses.class);
 
     private static final String TYPE_PREFIX = "type.googleapis.com/google.rpc.";
 

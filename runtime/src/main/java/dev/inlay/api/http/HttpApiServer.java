@@ -81,17 +81,6 @@ public final class HttpApiServer implements ApiServer {
         return new Builder(backend, options, loops);
     }
 
-    /** Answers the requests of the dashboard without a server, and refuses all others. The method of a request is its encoded path. */
-    public static Function<InvokeRequest, Mono<InvokeResponse>> forDashboard(ApiBackend backend, TimeSource time) {
-        return forDashboard(backend, false, time);
-    }
-
-    /** @param withCommands whether it also answers all requests of {@code inlay workflow} and {@code inlay jobs} */
-    public static Function<InvokeRequest, Mono<InvokeResponse>> forDashboard(
-            ApiBackend backend, boolean withCommands, TimeSource time) {
-        return new DashboardRoutes(backend, withCommands, time)::answer;
-    }
-
     private ApiHandler apiHandler(Builder builder, ErrorResponses errors) {
         List<Route> routes = new ArrayList<>();
         List<HttpBlock> blocks = HttpBlocks.of(builder.backend);

@@ -3,6 +3,7 @@ package dev.inlay.api.http;
 import dev.inlay.api.ApiBackend;
 import dev.inlay.component.AppIdentity;
 import java.util.List;
+import java.util.stream.Stream;
 
 /** The building blocks of the HTTP API. */
 final class HttpBlocks {
@@ -10,25 +11,17 @@ final class HttpBlocks {
     private HttpBlocks() {}
 
     static List<HttpBlock> of(ApiBackend backend) {
-        return List.of(
-                new StateEndpoints(backend),
-                new SecretEndpoints(backend),
-                new InvokeEndpoint(backend),
-                new PublishEndpoints(backend),
-                new TopicEndpoints(backend),
-                new BindingEndpoints(backend),
-                new ConfigurationEndpoints(backend),
-                new LockEndpoints(backend),
-                new CryptoEndpoints(backend),
-                new ActorEndpoints(backend),
-                new JobEndpoints(backend),
-                new JobControlEndpoints(backend),
-                new FailedTriggerEndpoints(backend),
-                new WorkflowEndpoints(backend),
-                new WorkflowSearchEndpoints(backend),
-                new WorkflowQueueEndpoints(backend),
-                new WorkflowAdminEndpoints(backend),
-                new ConversationEndpoints(backend));
+        return Stream.concat(
+                        Stream.of(
+                                new InvokeEndpoint(backend),
+                                new SecretEndpoints(backend),
+                                new BindingEndpoints(backend),
+                                new ConfigurationEndpoints(backend),
+                                new LockEndpoints(backend),
+                                new CryptoEndpoints(backend),
+                                new ConversationEndpoints(backend)),
+                        DashboardRoutes.blocks(backend).stream())
+                .toList();
     }
 
     /** The routes as they are served. */

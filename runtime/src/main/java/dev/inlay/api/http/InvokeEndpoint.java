@@ -22,7 +22,6 @@ import reactor.core.publisher.Mono;
 /** Invokes other applications. Handles all requests without a route. */
 final class InvokeEndpoint implements HttpBlock {
 
-    private static final String NAME = "InvokeService";
     static final String VERSION = "v1.0";
     static final String PATH = "invoke/*";
 
@@ -80,16 +79,6 @@ final class InvokeEndpoint implements HttpBlock {
                     CommonError.BAD_REQUEST,
                     "service invocation cannot pass a WebSocket (expected: a direct connection to the application,"
                             + " or a streamed response such as server-sent events)");
-        }
-    }
-
-    /** The name for logs that hide paths. Contains the app id, but no URL. */
-    static String name(InvokeRequest request) {
-        try {
-            String appId = InvokeTarget.of(request).appId();
-            return appId.contains("://") ? NAME : NAME + "/" + appId;
-        } catch (InlayException noTarget) {
-            return NAME;
         }
     }
 

@@ -25,6 +25,7 @@ record InvokeTarget(String appId, String method) {
 
     static final String APP_ID_HEADER = "dapr-app-id";
 
+    private static final String NAME = "InvokeService";
     private static final String PREFIX = "v1.0/invoke/";
     private static final String DIVIDER = "/method/";
     private static final String BASIC = "Basic ";
@@ -78,6 +79,16 @@ record InvokeTarget(String appId, String method) {
             return user.regionMatches(true, 0, USER, 0, USER.length()) ? user.substring(USER.length()) : null;
         } catch (IllegalArgumentException notBase64) {
             return null;
+        }
+    }
+
+    /** The name for logs that hide paths. Contains the app id, but no URL. */
+    static String endpointName(InvokeRequest request) {
+        try {
+            String appId = of(request).appId();
+            return appId.contains("://") ? NAME : NAME + "/" + appId;
+        } catch (InlayException noTarget) {
+            return NAME;
         }
     }
 }

@@ -92,7 +92,7 @@ final class Router {
         if (call != null) {
             return call.route().name();
         }
-        return fallback == null ? "" : InvokeEndpoint.name(request);
+        return fallback == null ? "" : InvokeTarget.endpointName(request);
     }
 
     /** Logs the call when the response's last byte has been sent. */

@@ -1,6 +1,6 @@
 package dev.inlay.block.internal;
 
-import dev.inlay.grpc.ReactiveCalls;
+import dev.inlay.app.AppStatusException;
 import dev.inlay.internal.contract.NotUnderstoodException;
 import dev.inlay.internal.deadletter.UndeliverableException;
 import dev.inlay.internal.delivery.HandBackException;
@@ -47,8 +47,7 @@ public final class DeliveryOutcomes<T> implements Outcomes<T> {
         if (error instanceof RejectedEventException rejected) {
             return rejected.status() == 0 ? null : StatusCode.http(rejected.status());
         }
-        Integer code = ReactiveCalls.statusCode(error);
-        return code == null ? null : StatusCode.grpc(code);
+        return error instanceof AppStatusException status ? StatusCode.grpc(status.code()) : null;
     }
 
     @Override

@@ -1,5 +1,6 @@
 package dev.inlay.cluster.internal;
 
+import dev.inlay.cluster.ClusterKeys;
 import dev.inlay.cluster.ClusterSettings;
 import dev.inlay.cluster.ClusterSettings.Calls;
 import dev.inlay.cluster.ClusterStatus;
@@ -13,10 +14,8 @@ import dev.inlay.peer.IncomingActorCalls;
 import dev.inlay.peer.NameResolver;
 import dev.inlay.peer.OutgoingActorCalls;
 import dev.inlay.peer.PeerAddress;
-import dev.inlay.peer.PeerCredentials;
-import dev.inlay.peer.PeerTransport;
 import dev.inlay.peer.internal.ActorCallEncoding;
-import dev.inlay.peer.internal.MemberCredentials;
+import dev.inlay.peer.internal.MemberGate;
 import dev.inlay.peer.internal.RuleDirectory;
 import dev.inlay.placement.Placement;
 import dev.inlay.time.TimeSource;
@@ -36,31 +35,23 @@ public final class Cluster {
     private final ClusterSettings settings;
     private final TimeSource time;
     private final ComponentHandle<ClusterStore> store;
-    private final ClusterIdentity identity;
     private final ClusterMember member;
-    private final PeerCredentials credentials;
     private final Mono<Void> joined = Mono.defer(this::joinOnce).cache();
     private final Mono<Void> left = Mono.defer(this::leaveOnce).cache();
 
     private volatile @Nullable Function<MailboxStore, Mailbox.Settings> mailboxSettings;
+    private volatile MemberKeys keys = _ -> Mono.empty();
     private volatile boolean defersKeys;
     private volatile Level stepLevel = Level.INFO;
 
     /** Connects to nothing yet. */
-    public Cluster(
-            ClusterSettings settings,
-            AppIdentity app,
-            String trustDomain,
-            ComponentHandle<ClusterStore> store,
-            TimeSource time) {
+    public Cluster(ClusterSettings settings, AppIdentity app, ComponentHandle<ClusterStore> store, TimeSource time) {
         this.app = new AppIdentity(app.appId(), app.namespaceOrDefault());
         this.settings = settings;
         // Leases and certificates end by clocks that a test does not control.
         this.time = time.uncontrolled();
         this.store = store;
-        this.identity = ClusterIdentity.of(app, trustDomain, settings.keys(), this.time);
         this.member = new ClusterMember(id, app, settings.isClient(), joined, settings.lease(), 0, this.time);
-        this.credentials = new MemberCredentials(identity.credentials(), member.admission());
         if (settings.keys() != null) {
             member.admission().useOwnKeys();
         }
@@ -73,7 +64,7 @@ public final class Cluster {
 
     private Mono<Void> joinOnce() {
         return store.whenReady()
-                .flatMap(ready -> Mono.when(defersKeys ? Mono.empty() : identity.start(ready), enableMailbox(ready))
+                .flatMap(ready -> Mono.when(defersKeys ? Mono.empty() : keys.start(ready), enableMailbox(ready))
                         .then(member.join(ready)));
     }
 
@@ -122,7 +113,7 @@ public final class Cluster {
 
     /** Gets the deferred keys, and keeps them current. May be repeated only after a failure. */
     public Mono<Void> loadKeys() {
-        return store.whenReady().flatMap(identity::start);
+        return store.whenReady().flatMap(keys::start);
     }
 
     /**
@@ -144,9 +135,14 @@ public final class Cluster {
         return stepLevel;
     }
 
-    /** For the internal port and for calls of other members, after {@link #join}. */
-    public PeerCredentials credentials() {
-        return credentials;
+    /** The application's own keys; null if the members take theirs from the database. */
+    public @Nullable ClusterKeys ownKeys() {
+        return settings.keys();
+    }
+
+    /** Decides which callers the internal port accepts. */
+    public MemberGate gate() {
+        return member.admission();
     }
 
     public Placement placement() {
@@ -170,10 +166,16 @@ public final class Cluster {
         return member.contracts();
     }
 
-    /** Probes other members with this transport, and closes its connections to those that are gone. Must precede {@link #join}. */
-    public void use(PeerTransport transport) {
-        member.onGone(transport::abort);
-        member.probeWith(transport::probe);
+    /**
+     * Connects the member to the network. Must precede {@link #join}.
+     *
+     * @param probe completes if the port of another member accepts connections
+     * @param abort closes the connections to a member that is gone
+     */
+    public void use(MemberKeys memberKeys, Function<PeerAddress, Mono<Void>> probe, Consumer<PeerAddress> abort) {
+        keys = memberKeys;
+        member.onGone(abort);
+        member.probeWith(probe);
     }
 
     /** Sets the listener for the actor types that this instance does not host, because it is not known to be connected with their hosts. */
@@ -196,7 +198,7 @@ public final class Cluster {
     }
 
     private Mono<Void> leaveOnce() {
-        identity.close();
+        keys.close();
         return member.leave();
     }
 }

@@ -12,7 +12,7 @@ import reactor.core.publisher.Mono;
 import reactor.core.scheduler.Schedulers;
 
 /** How a member proves that it is one: with the application's own keys, or else with keys from the database. Thread-safe. */
-sealed interface ClusterIdentity {
+public sealed interface ClusterIdentity extends MemberKeys {
 
     /** @param trustDomain that of a certificate from the database */
     static ClusterIdentity of(AppIdentity app, String trustDomain, @Nullable ClusterKeys keys, TimeSource time) {
@@ -29,12 +29,6 @@ sealed interface ClusterIdentity {
 
     /** No handshake succeeds before {@link #start} has completed. */
     PeerCredentials credentials();
-
-    /** Fails if there are no usable keys. */
-    Mono<Void> start(ClusterStore store);
-
-    /** The last keys stay in use. */
-    default void close() {}
 
     record Stored(StoredIdentity identity, PeerCredentials credentials) implements ClusterIdentity {
 

@@ -53,14 +53,12 @@ public final class NonMember {
     public NonMember(
             ClusterSettings settings,
             AppIdentity app,
-            String trustDomain,
             ComponentHandle<ClusterStore> store,
             Duration gracePeriod,
             TimeSource time) {
         this.cluster = new Cluster(
                 new ClusterSettings(settings.store(), settings.lease(), settings.keys(), true, settings.calls()),
                 app,
-                trustDomain,
                 store,
                 time);
         this.clock = DatabaseClock.of(time, Mono.defer(store::whenReady).flatMap(ClusterStore::now));

@@ -1,8 +1,7 @@
 package dev.inlay.internal.sql;
 
 import dev.inlay.internal.concurrent.BoundedQueue;
-import io.netty.util.concurrent.FastThreadLocalThread;
-import io.netty.util.internal.ThreadExecutorMap;
+import dev.inlay.time.internal.EventLoops;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.util.concurrent.CancellationException;
@@ -42,9 +41,7 @@ final class Call<T> implements BoundedQueue.Sized {
     private boolean hasBegun;
 
     /** The event loop of the caller, if it has one. An answer that went through another thread would only be sent back there. */
-    private final @Nullable Executor eventLoop =
-            // Asking on other threads would initialize Netty.
-            Thread.currentThread() instanceof FastThreadLocalThread ? ThreadExecutorMap.currentExecutor() : null;
+    private final @Nullable Executor eventLoop = EventLoops.current();
 
     Call(Database database, Kind kind, long bytes, Work<T> work, MonoSink<T> sink) {
         this.kind = kind;

@@ -2,6 +2,7 @@ package dev.inlay.job.internal;
 
 import dev.inlay.codec.JsonCodec;
 import dev.inlay.internal.format.NewerFormatException;
+import dev.inlay.job.internal.trigger.ReservedJobs;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.LinkedHashMap;
@@ -64,7 +65,7 @@ public record Declarations(Map<String, Declaration> jobs) {
     public static Declarations decode(byte[] json) {
         JsonCodec codec = JsonCodec.standard();
         NewerFormatException.checkDocument(
-                "the job '" + DeclaredJobs.REGISTRY + "'", codec.decode(json, Object.class), VERSION);
+                "the job '" + ReservedJobs.REGISTRY + "'", codec.decode(json, Object.class), VERSION);
         return Objects.requireNonNull(codec.decode(json, Declarations.class));
     }
 

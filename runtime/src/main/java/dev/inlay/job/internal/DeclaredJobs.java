@@ -8,6 +8,7 @@ import dev.inlay.job.internal.ProgressTransfer.Successor;
 import dev.inlay.job.internal.control.ControlCall;
 import dev.inlay.job.internal.control.JobControl;
 import dev.inlay.job.internal.control.RunQuery;
+import dev.inlay.job.internal.trigger.ReservedJobs;
 import dev.inlay.scheduler.DueJob;
 import dev.inlay.scheduler.Job;
 import dev.inlay.scheduler.JobData;
@@ -46,9 +47,6 @@ import reactor.core.publisher.Sinks;
  * next round. A job that is edited, renamed or no longer declared leaves its progress as a {@link DormantSchedule}. Thread-safe.
  */
 public final class DeclaredJobs {
-
-    /** The name of the job with the declarations. */
-    public static final String REGISTRY = "inlay.declared-jobs";
 
     private static final Logger LOG = LoggerFactory.getLogger(DeclaredJobs.class);
 
@@ -174,7 +172,7 @@ public final class DeclaredJobs {
 
     private Mono<Declarations> read() {
         return scheduler
-                .get(key(REGISTRY))
+                .get(key(ReservedJobs.REGISTRY))
                 .map(job -> Declarations.decode(job.data().value()))
                 .defaultIfEmpty(Declarations.NONE);
     }
@@ -248,10 +246,10 @@ public final class DeclaredJobs {
 
     private Mono<Void> write(Declarations declarations) {
         if (declarations.jobs().isEmpty()) {
-            return scheduler.delete(key(REGISTRY));
+            return scheduler.delete(key(ReservedJobs.REGISTRY));
         }
         JobData data = new JobData("", declarations.encode());
-        return scheduler.schedule(new Job(key(REGISTRY), null, NEVER, null, null, data, null), true);
+        return scheduler.schedule(new Job(key(ReservedJobs.REGISTRY), null, NEVER, null, null, data, null), true);
     }
 
     /**
@@ -395,11 +393,6 @@ public final class DeclaredJobs {
 
     private static Job job(String name, String schedule) {
         return new Job(key(name), schedule, null, null, null, JobData.NONE, null);
-    }
-
-    /** Whether the job is the registry or a dormant schedule, which hold Inlay's own data and never run. */
-    public static boolean isInternal(String name) {
-        return name.equals(REGISTRY) || name.startsWith(DormantSchedules.PREFIX);
     }
 
     static JobKey key(String name) {

@@ -1,5 +1,6 @@
 package dev.inlay.job.internal;
 
+import dev.inlay.job.internal.trigger.ReservedJobs;
 import java.time.Instant;
 import java.util.List;
 
@@ -14,7 +15,7 @@ public record DormantSchedule(String name, List<String> formerNames, SchedulePro
 
     /** The stored job that holds this record. Deleting that job forgets the schedule. */
     public String storedName() {
-        return DormantSchedules.PREFIX + name;
+        return ReservedJobs.DORMANT_PREFIX + name;
     }
 
     /** Whether the two are the same schedule, before or after a rename. */

@@ -9,6 +9,7 @@ import dev.inlay.job.internal.control.JobPosition;
 import dev.inlay.job.internal.control.JobRetirement;
 import dev.inlay.job.internal.control.JobSearch;
 import dev.inlay.job.internal.store.RecordJob;
+import dev.inlay.job.internal.trigger.ReservedJobs;
 import dev.inlay.scheduler.JobScheduler;
 import dev.inlay.time.TimeSource;
 import java.nio.charset.StandardCharsets;
@@ -25,9 +26,6 @@ import reactor.core.publisher.Mono;
  * records. Thread-safe.
  */
 public final class DormantSchedules {
-
-    /** The name of the declared job follows. */
-    public static final String PREFIX = "inlay.dormant:";
 
     public static final Duration MAX_AGE = Duration.ofDays(30);
 
@@ -58,7 +56,7 @@ public final class DormantSchedules {
 
     /** Empty if there is none, or if it is too old. */
     Mono<DormantSchedule> get(String job) {
-        return read(PREFIX + job).filter(this::isRecent);
+        return read(ReservedJobs.DORMANT_PREFIX + job).filter(this::isRecent);
     }
 
     Mono<Void> delete(DormantSchedule schedule) {
@@ -97,7 +95,8 @@ public final class DormantSchedules {
 
     private static Mono<JobSearch.Page> page(JobControl control, String after) {
         return control.call(
-                ControlCall.SEARCH, new JobSearch(JobSearch.Kind.NAMED, PREFIX, after, JobSearch.MAX_LIMIT));
+                ControlCall.SEARCH,
+                new JobSearch(JobSearch.Kind.NAMED, ReservedJobs.DORMANT_PREFIX, after, JobSearch.MAX_LIMIT));
     }
 
     /** A name can be too long for the prefix. */

@@ -38,7 +38,7 @@ import reactor.core.publisher.Mono;
  */
 final class LocalFailedTriggers implements FailedTriggerStore {
 
-    private static final Logger LOG = LoggerFactory.getLogger(LocalJobScheduler.class);
+    private static final Logger LOG = LoggerFactory.getLogger(LocalFailedTriggers.class);
 
     /** Each write encodes the data of its trigger. */
     private static final int PARALLEL_WRITES = 4;

@@ -44,7 +44,7 @@ import reactor.core.publisher.Mono;
  */
 final class LocalJobStore implements JobStore {
 
-    private static final Logger LOG = LoggerFactory.getLogger(LocalJobScheduler.class);
+    private static final Logger LOG = LoggerFactory.getLogger(LocalJobStore.class);
 
     private static final int PARALLEL_DELETES = 16;
 

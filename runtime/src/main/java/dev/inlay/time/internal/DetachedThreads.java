@@ -1,6 +1,6 @@
 package dev.inlay.time.internal;
 
-import io.netty.util.concurrent.EventExecutorGroup;
+import java.util.concurrent.Executor;
 import java.util.concurrent.ThreadFactory;
 import java.util.concurrent.atomic.AtomicInteger;
 import reactor.core.scheduler.Schedulers;
@@ -37,7 +37,7 @@ public final class DetachedThreads {
     }
 
     /** Starts the threads of event loops, whose factory is not ours, before a caller does. They live as long as the group. */
-    public static void prestart(EventExecutorGroup loops) {
+    public static void prestart(Iterable<? extends Executor> loops) {
         loops.forEach(loop -> loop.execute(() -> {}));
     }
 

@@ -1,6 +1,5 @@
 package dev.inlay.time.internal;
 
-import io.netty.util.concurrent.FastThreadLocalThread;
 import java.time.Duration;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.function.UnaryOperator;
@@ -69,8 +68,7 @@ public final class Handoff {
     }
 
     static boolean isOnEventLoop() {
-        return (Thread.currentThread() instanceof FastThreadLocalThread || DetachedScheduler.isCurrentThread())
-                && !CallerContext.isRestored();
+        return (EventLoops.isCurrentThread() || DetachedScheduler.isCurrentThread()) && !CallerContext.isRestored();
     }
 
     static void execute(Scheduler detached, Runnable task) {

@@ -6,11 +6,11 @@ import dev.inlay.actor.ActorMethodNotFoundException;
 import dev.inlay.actor.ActorTrigger;
 import dev.inlay.actor.internal.RuntimeHost;
 import dev.inlay.component.AppIdentity;
+import dev.inlay.error.ErrorCode.GrpcStatus;
 import dev.inlay.message.InvokeRequest;
 import dev.inlay.message.InvokeResponse;
 import dev.inlay.peer.internal.ActorStatusException;
 import dev.inlay.workflow.internal.core.WorkflowException;
-import io.grpc.Status;
 import java.util.Map;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
@@ -62,7 +62,7 @@ record ActorHosts(Map<String, ActorHost> byType, WorkflowAccess access) implemen
         try {
             access.checkReminderFrom(sender);
         } catch (WorkflowException denial) {
-            throw new ActorStatusException(Status.Code.PERMISSION_DENIED, denial);
+            throw new ActorStatusException(GrpcStatus.PERMISSION_DENIED, denial);
         }
     }
 

@@ -1,12 +1,12 @@
 package dev.inlay.workflow.internal;
 
 import dev.inlay.error.ActorError;
+import dev.inlay.error.ErrorCode.GrpcStatus;
 import dev.inlay.error.ErrorMessages;
 import dev.inlay.peer.PeerException;
 import dev.inlay.peer.internal.ActorStatusException;
 import dev.inlay.workflow.internal.core.Refusal;
 import dev.inlay.workflow.internal.core.WorkflowException;
-import io.grpc.Status;
 import java.util.stream.Stream;
 
 /**
@@ -29,13 +29,13 @@ final class PeerFailures {
                     ? toPeer(method, Refusal.RETRY.exception(text + ": ", error))
                     : error;
         }
-        Status.Code code = switch (refused.refusal()) {
+        GrpcStatus code = switch (refused.refusal()) {
             // daprd repeats a call after this code only.
-            case RETRY -> Status.Code.UNAVAILABLE;
-            case INVALID -> Status.Code.INVALID_ARGUMENT;
-            case DENIED -> Status.Code.PERMISSION_DENIED;
-            case NOT_FOUND -> isRerun(method) ? Status.Code.NOT_FOUND : null;
-            case EXISTS -> isRerun(method) ? Status.Code.ALREADY_EXISTS : null;
+            case RETRY -> GrpcStatus.UNAVAILABLE;
+            case INVALID -> GrpcStatus.INVALID_ARGUMENT;
+            case DENIED -> GrpcStatus.PERMISSION_DENIED;
+            case NOT_FOUND -> isRerun(method) ? GrpcStatus.NOT_FOUND : null;
+            case EXISTS -> isRerun(method) ? GrpcStatus.ALREADY_EXISTS : null;
             default -> null;
         };
         return code == null ? error : new ActorStatusException(code, error);
@@ -50,7 +50,7 @@ final class PeerFailures {
         String text = String.valueOf(peer.description());
         String retry = Refusal.RETRY.ending();
         String denied = Refusal.DENIED.ending();
-        return switch (peer.toStatusException().getStatus().getCode()) {
+        return switch (peer.peerStatus()) {
             case UNAVAILABLE ->
                 text.contains(retry) ? Refusal.RETRY.exception(text.substring(0, text.indexOf(retry)), error) : error;
             case PERMISSION_DENIED ->

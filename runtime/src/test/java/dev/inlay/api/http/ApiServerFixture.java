@@ -100,7 +100,7 @@ final class ApiServerFixture implements AutoCloseable {
                 app,
                 ComponentLookup.none(),
                 new Clients(TestBlocks.withoutComponents(app, remote(app))),
-                proxy(app),
+                BlockClients.of(proxy(app)),
                 new DefaultMetadata(
                         app,
                         "1.2.3",

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.inlay.InlayRuntime;
-import dev.inlay.InlayRuntimes;
+import dev.inlay.RuntimeBuilder;
 import dev.inlay.RuntimeOptions;
 import dev.inlay.app.AppHealth;
 import dev.inlay.job.BlockingJobClient;
@@ -39,7 +39,7 @@ class FailedTriggerEndpointsTests {
 
     private final VirtualTimeScheduler clock = VirtualTimeScheduler.create();
     private final InlayRuntime runtime = JobStores.withStore(
-                    InlayRuntimes.builder(RuntimeOptions.of("shop").withHostAddress("127.0.0.1")))
+                    new RuntimeBuilder(RuntimeOptions.of("shop").withHostAddress("127.0.0.1")))
             .time(TimeSource.of(clock))
             .build();
     private final LoopResources loops = LoopResources.create("api", 1, true);

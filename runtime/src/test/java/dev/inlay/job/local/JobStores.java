@@ -1,6 +1,6 @@
 package dev.inlay.job.local;
 
-import dev.inlay.InlayRuntimes;
+import dev.inlay.RuntimeBuilder;
 import dev.inlay.component.Component;
 import dev.inlay.component.ComponentContext;
 import dev.inlay.component.ComponentFactory;
@@ -23,7 +23,7 @@ public final class JobStores {
         return new ActorStore(new OneStore(new MemoryStore()), "store");
     }
 
-    public static InlayRuntimes.Builder withStore(InlayRuntimes.Builder builder, ComponentFactory... others) {
+    public static RuntimeBuilder withStore(RuntimeBuilder builder, ComponentFactory... others) {
         return builder.factories(Stream.concat(Stream.of(new Factory()), Stream.of(others))
                         .toList())
                 .component(ComponentManifest.of("store", TYPE, "v1", Map.of(), ResourceSource.of("the test")))

@@ -10,6 +10,7 @@ import dev.inlay.component.AppIdentity;
 import dev.inlay.component.Resource;
 import dev.inlay.component.ResourceKind;
 import dev.inlay.component.ResourceSource;
+import dev.inlay.error.ErrorCode;
 import dev.inlay.message.InvokeRequest;
 import dev.inlay.message.InvokeResponse;
 import dev.inlay.message.MessageBody;
@@ -23,7 +24,6 @@ import dev.inlay.protocol.internal.workflow.ActivityInvocation;
 import dev.inlay.protocol.internal.workflow.CreateWorkflowInstanceRequest;
 import dev.inlay.protocol.internal.workflow.HistoryEvent;
 import dev.inlay.protocol.internal.workflow.TaskCompletedEvent;
-import io.grpc.Status;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
@@ -94,7 +94,7 @@ class AccessPolicyTests {
                 .cause()
                 .isInstanceOfSatisfying(
                         ActorStatusException.class,
-                        denial -> assertThat(denial.status().getCode()).isEqualTo(Status.Code.PERMISSION_DENIED))
+                        denial -> assertThat(denial.code()).isEqualTo(ErrorCode.GrpcStatus.PERMISSION_DENIED))
                 .hasMessageStartingWith("access denied by workflow access policy: " + reason);
     }
 

@@ -9,7 +9,7 @@ import com.google.protobuf.Message;
 import com.google.protobuf.UnknownFieldSet;
 import com.google.protobuf.util.JsonFormat;
 import dev.inlay.InlayRuntime;
-import dev.inlay.InlayRuntimes;
+import dev.inlay.RuntimeBuilder;
 import dev.inlay.RuntimeOptions;
 import dev.inlay.actor.SharedStateStore;
 import dev.inlay.api.ApiOptions;
@@ -76,7 +76,7 @@ class WorkflowAdminApiTests {
             "Cancellable",
             flow -> flow.event("inlay.cancel"));
 
-    private final InlayRuntime runtime = InlayRuntimes.builder(
+    private final InlayRuntime runtime = new RuntimeBuilder(
                     RuntimeOptions.of("shop").withHostAddress("127.0.0.1"))
             .withoutSecondInstanceProbe()
             .factories(List.of(new SharedStateStore()))

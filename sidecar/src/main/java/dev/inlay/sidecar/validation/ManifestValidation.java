@@ -1,6 +1,6 @@
 package dev.inlay.sidecar.validation;
 
-import dev.inlay.InlayRuntimes;
+import dev.inlay.RuntimeBuilder;
 import dev.inlay.RuntimeOptions;
 import dev.inlay.api.ApiConfiguration;
 import dev.inlay.codec.JsonCodec;
@@ -95,7 +95,7 @@ public final class ManifestValidation {
                     .forEach(resource -> ComponentManifest.readLeniently(resource).metadata().stream()
                             .filter(MetadataItem.EnvRef.class::isInstance)
                             .forEach(item -> variables.add(resource.source() + " spec.metadata[" + item.name() + "]")));
-            InlayRuntimes.Builder builder = InlayRuntimes.builder(options)
+            RuntimeBuilder builder = new RuntimeBuilder(options)
                     .manifests(folders, manifests)
                     .environment(ManifestValidation::variable);
             if (request.kubernetes()) {

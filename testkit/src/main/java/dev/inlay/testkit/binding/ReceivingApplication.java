@@ -1,10 +1,10 @@
 package dev.inlay.testkit.binding;
 
+import dev.inlay.RuntimeBuilder;
 import static dev.inlay.testkit.component.Calls.await;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.inlay.InlayRuntime;
-import dev.inlay.InlayRuntimes;
 import dev.inlay.RuntimeOptions;
 import dev.inlay.app.AppChannel;
 import dev.inlay.app.AppHealth;
@@ -46,7 +46,7 @@ final class ReceivingApplication implements AutoCloseable {
     ReceivingApplication(InputBinding binding) {
         ResourceSource source = ResourceSource.of("the kit");
         Map<String, String> fields = Map.of("direction", "input", "deadLetterBinding", OUTPUT);
-        runtime = InlayRuntimes.builder(RuntimeOptions.of("app").withHostAddress("127.0.0.1"))
+        runtime = new RuntimeBuilder(RuntimeOptions.of("app").withHostAddress("127.0.0.1"))
                 .factories(List.of(new Factory(new Borrowed(binding), new Collector(deadLetters))))
                 .component(ComponentManifest.of(INPUT, TYPE, "v1", fields, source))
                 .component(ComponentManifest.of(OUTPUT, TYPE, "v1", Map.of(), source))

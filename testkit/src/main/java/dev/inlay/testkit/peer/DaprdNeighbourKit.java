@@ -1,9 +1,9 @@
 package dev.inlay.testkit.peer;
 
+import dev.inlay.RuntimeBuilder;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.inlay.InlayRuntime;
-import dev.inlay.InlayRuntimes;
 import dev.inlay.RuntimeOptions;
 import dev.inlay.annotation.InternalApi;
 import dev.inlay.internal.http.HttpServers;
@@ -98,7 +98,7 @@ public abstract class DaprdNeighbourKit {
                 .appPort(application.port())
                 .flag("--max-body-size=" + 2 * LARGE)
                 .start(Files.createDirectories(folder.resolve("daprd")));
-        runtime = InlayRuntimes.builder(RuntimeOptions.of(ours)
+        runtime = new RuntimeBuilder(RuntimeOptions.of(ours)
                         .withHostAddress("127.0.0.1")
                         .withConfigPaths(
                                 List.of(Files.writeString(folder.resolve("configuration.yaml"), configuration))))

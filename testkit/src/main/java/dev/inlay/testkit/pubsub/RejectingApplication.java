@@ -1,9 +1,9 @@
 package dev.inlay.testkit.pubsub;
 
+import dev.inlay.RuntimeBuilder;
 import static dev.inlay.testkit.component.Calls.await;
 
 import dev.inlay.InlayRuntime;
-import dev.inlay.InlayRuntimes;
 import dev.inlay.RuntimeOptions;
 import dev.inlay.annotation.InternalApi;
 import dev.inlay.component.Component;
@@ -39,7 +39,7 @@ public final class RejectingApplication implements AutoCloseable {
 
     /** @param broker is initialized and closed here */
     public RejectingApplication(MessageBroker broker, String deadLetterTopic, List<String> topics) {
-        runtime = InlayRuntimes.builder(RuntimeOptions.of("app").withHostAddress("127.0.0.1"))
+        runtime = new RuntimeBuilder(RuntimeOptions.of("app").withHostAddress("127.0.0.1"))
                 .factories(List.of(new Factory(broker)))
                 .component(ComponentManifest.of(PUBSUB, TYPE, "v1", Map.of(), ResourceSource.of("the kit")))
                 .build();

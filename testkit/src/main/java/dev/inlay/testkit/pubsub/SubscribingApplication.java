@@ -1,11 +1,11 @@
 package dev.inlay.testkit.pubsub;
 
+import dev.inlay.RuntimeBuilder;
 import static dev.inlay.testkit.component.Calls.await;
 import static dev.inlay.testkit.pubsub.RejectingApplication.PUBSUB;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.inlay.InlayRuntime;
-import dev.inlay.InlayRuntimes;
 import dev.inlay.RuntimeOptions;
 import dev.inlay.app.AppChannel;
 import dev.inlay.app.AppHealth;
@@ -38,7 +38,7 @@ final class SubscribingApplication implements AutoCloseable {
         subscriptions = topics.stream()
                 .map(topic -> "{\"pubsubname\":\"" + PUBSUB + "\",\"topic\":\"" + topic + "\",\"route\":\"/events\"}")
                 .collect(Collectors.joining(",", "[", "]"));
-        runtime = InlayRuntimes.builder(RuntimeOptions.of("app").withHostAddress("127.0.0.1"))
+        runtime = new RuntimeBuilder(RuntimeOptions.of("app").withHostAddress("127.0.0.1"))
                 .factories(List.of(new RejectingApplication.Factory(new Borrowed(broker))))
                 .component(ComponentManifest.of(
                         PUBSUB, RejectingApplication.TYPE, "v1", Map.of(), ResourceSource.of("the kit")))

@@ -1,8 +1,8 @@
 package dev.inlay.architecture;
 
+import dev.inlay.RuntimeBuilder;
 import static org.assertj.core.api.Assertions.assertThatCode;
 
-import dev.inlay.InlayRuntimes;
 import dev.inlay.RuntimeOptions;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -41,7 +41,7 @@ class DaprProjectTests {
                 folder.resolve("component.YAML"),
                 "apiVersion: dapr.io/v1alpha1\nkind: Component\nmetadata: {name: a, namespace: shop}\n" + manifest);
 
-        assertThatCode(InlayRuntimes.builder(RuntimeOptions.of("app").withResourcesPaths(List.of(folder)))::validate)
+        assertThatCode(new RuntimeBuilder(RuntimeOptions.of("app").withResourcesPaths(List.of(folder)))::validate)
                 .doesNotThrowAnyException();
     }
 }

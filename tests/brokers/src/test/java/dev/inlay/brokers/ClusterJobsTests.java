@@ -1,10 +1,11 @@
 package dev.inlay.brokers;
 
+import dev.inlay.job.internal.trigger.ReservedJobs;
+import dev.inlay.RuntimeBuilder;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.inlay.InlayRuntime;
-import dev.inlay.InlayRuntimes;
 import dev.inlay.RuntimeOptions;
 import dev.inlay.actor.RawActorClient;
 import dev.inlay.app.AppHealth;
@@ -112,8 +113,8 @@ class ClusterJobsTests {
                 .withInitTimeout(LIMIT);
     }
 
-    private InlayRuntimes.Builder alone() {
-        return InlayRuntimes.builder(
+    private RuntimeBuilder alone() {
+        return new RuntimeBuilder(
                         RuntimeOptions.of("shop").withHostAddress("127.0.0.1").withGracePeriod(LIMIT))
                 .factories(Stream.concat(
                                 ServiceLoader.load(ComponentFactory.class).stream()
@@ -123,17 +124,17 @@ class ClusterJobsTests {
                 .component(component("statestore", "state.postgresql", "v2", server.port()));
     }
 
-    private InlayRuntimes.Builder member() {
+    private RuntimeBuilder member() {
         return member(server.port(), LEASE);
     }
 
-    private InlayRuntimes.Builder member(int port, Duration lease) {
+    private RuntimeBuilder member(int port, Duration lease) {
         return alone().cluster(
                         new ClusterSettings(component("cluster", "cluster.postgresql", "v1", port), lease, null));
     }
 
     /** Jobs whose names begin with {@code long} run until they are released. */
-    private InlayRuntime start(InlayRuntimes.Builder builder) {
+    private InlayRuntime start(RuntimeBuilder builder) {
         InlayRuntime runtime = builder.build();
         runtimes.add(runtime);
         runtime.client(JobClient.class).handleAll("", TypeRef.of(String.class), (name, data) -> {
@@ -362,7 +363,7 @@ class ClusterJobsTests {
 
         assertThat(jobs(instances.get(0)))
                 .extracting(job -> job.key().name())
-                .containsExactly(DeclaredJobs.REGISTRY, "report");
+                .containsExactly(ReservedJobs.REGISTRY, "report");
         runtimes.forEach(each -> each.client(DeclaredJobs.class).stop());
     }
 

@@ -1,12 +1,12 @@
 package dev.inlay.formats;
 
+import dev.inlay.RuntimeBuilder;
 import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.tuple;
 import static org.awaitility.Awaitility.await;
 
 import dev.inlay.InlayRuntime;
-import dev.inlay.InlayRuntimes;
 import dev.inlay.RuntimeOptions;
 import dev.inlay.app.AppHealth;
 import dev.inlay.cluster.ClusterSettings;
@@ -152,7 +152,7 @@ public abstract class StoredClusterTasksKit {
     final InlayRuntime memberAt(String time) throws Exception {
         Map<String, String> metadata = load();
         KilledWriter.expel(factory(), metadata, "sales");
-        InlayRuntime member = InlayRuntimes.builder(RuntimeOptions.of("shop")
+        InlayRuntime member = new RuntimeBuilder(RuntimeOptions.of("shop")
                         .withNamespace("sales")
                         .withHostAddress("127.0.0.1")
                         .withInternalListenAddress("127.0.0.1"))

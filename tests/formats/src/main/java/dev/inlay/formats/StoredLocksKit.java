@@ -1,9 +1,9 @@
 package dev.inlay.formats;
 
+import dev.inlay.RuntimeBuilder;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.inlay.InlayRuntime;
-import dev.inlay.InlayRuntimes;
 import dev.inlay.RuntimeOptions;
 import dev.inlay.component.ComponentManifest;
 import dev.inlay.component.ResourceSource;
@@ -47,7 +47,7 @@ public abstract class StoredLocksKit {
     }
 
     protected final InlayRuntime start(ComponentManifest manifest, String now) {
-        InlayRuntime built = InlayRuntimes.builder(RuntimeOptions.of("shop").withHostAddress("127.0.0.1"))
+        InlayRuntime built = new RuntimeBuilder(RuntimeOptions.of("shop").withHostAddress("127.0.0.1"))
                 .time(StoppedClock.at(now))
                 .component(manifest)
                 .build();

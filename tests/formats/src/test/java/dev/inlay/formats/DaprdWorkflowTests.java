@@ -1,5 +1,6 @@
 package dev.inlay.formats;
 
+import dev.inlay.RuntimeBuilder;
 import static dev.inlay.formats.LoadedStore.LIMIT;
 import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -9,7 +10,6 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import com.google.protobuf.StringValue;
 import dev.inlay.InlayRuntime;
-import dev.inlay.InlayRuntimes;
 import dev.inlay.RuntimeOptions;
 import dev.inlay.app.AppHealth;
 import dev.inlay.grpc.ReactiveCalls;
@@ -217,7 +217,7 @@ class DaprdWorkflowTests {
     private WorkflowCalls inlay(String appId, SampleWorker worker) throws IOException {
         Path resources = Files.createTempDirectory(folder, "inlay");
         Files.writeString(resources.resolve("store.yaml"), store(appId));
-        InlayRuntime runtime = InlayRuntimes.builder(RuntimeOptions.of(appId)
+        InlayRuntime runtime = new RuntimeBuilder(RuntimeOptions.of(appId)
                         .withHostAddress("127.0.0.1")
                         .withInternalListenAddress("127.0.0.1")
                         .withResourcesPaths(List.of(resources))

@@ -1,5 +1,6 @@
 package dev.inlay.formats;
 
+import dev.inlay.job.internal.trigger.ReservedJobs;
 import static dev.inlay.formats.LoadedStore.LIMIT;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -32,7 +33,7 @@ class StoredDeclaredJobsTests {
         try (LoadedStore store = new LoadedStore(FIXTURE, folder, now)) {
             RawJobClient jobs = store.start(store.manifest()).client(RawJobClient.class);
 
-            Set<String> declared = jobs.get(DeclaredJobs.REGISTRY)
+            Set<String> declared = jobs.get(ReservedJobs.REGISTRY)
                     .map(registry -> Declarations.decode(registry.data().value()))
                     .map(stored -> stored.alive(Instant.parse(now)).jobs().keySet())
                     .block(LIMIT);

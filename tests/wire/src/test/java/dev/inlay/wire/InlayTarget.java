@@ -1,7 +1,7 @@
 package dev.inlay.wire;
 
+import dev.inlay.RuntimeBuilder;
 import dev.inlay.InlayRuntime;
-import dev.inlay.InlayRuntimes;
 import dev.inlay.RuntimeOptions;
 import dev.inlay.api.ApiOptions;
 import dev.inlay.api.ApiRules;
@@ -54,7 +54,7 @@ final class InlayTarget implements WireTarget {
         this.application = new EchoApplication(setup.actorTypes());
         URI address = URI.create("http://127.0.0.1:" + application.address().getPort());
         this.channel = new HttpAppChannel(() -> address);
-        this.runtime = InlayRuntimes.builder(RuntimeOptions.of(APP_ID)
+        this.runtime = new RuntimeBuilder(RuntimeOptions.of(APP_ID)
                         .withHostAddress("127.0.0.1")
                         .withResourcesPaths(List.of(ProcessTarget.writeResources(setup, folder))))
                 .defaultNameResolver(ComponentManifest.of(

@@ -1,5 +1,6 @@
 package dev.inlay.component.crypto;
 
+import dev.inlay.RuntimeBuilder;
 import static dev.inlay.crypto.KeyWrapAlgorithm.A256KW;
 import static dev.inlay.crypto.KeyWrapAlgorithm.RSA_OAEP_256;
 import static dev.inlay.testkit.component.Calls.await;
@@ -10,7 +11,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.inlay.InlayRuntime;
-import dev.inlay.InlayRuntimes;
 import dev.inlay.RuntimeOptions;
 import dev.inlay.component.ComponentManifest;
 import dev.inlay.component.ResourceSource;
@@ -62,7 +62,7 @@ class CryptoClientTests {
     private static CryptoClient crypto;
 
     private static InlayRuntime startRuntime() {
-        InlayRuntime started = InlayRuntimes.builder(RuntimeOptions.of("shop"))
+        InlayRuntime started = new RuntimeBuilder(RuntimeOptions.of("shop"))
                 .component(ComponentManifest.of(
                         VAULT,
                         "crypto.dapr.localstorage",

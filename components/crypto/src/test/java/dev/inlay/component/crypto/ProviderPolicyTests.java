@@ -1,12 +1,12 @@
 package dev.inlay.component.crypto;
 
+import dev.inlay.RuntimeBuilder;
 import static dev.inlay.testkit.component.Calls.failureOf;
 import static dev.inlay.testkit.component.Calls.result;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.inlay.InlayRuntime;
-import dev.inlay.InlayRuntimes;
 import dev.inlay.RuntimeOptions;
 import dev.inlay.component.AppIdentity;
 import dev.inlay.component.ComponentContext;
@@ -65,7 +65,7 @@ class ProviderPolicyTests {
                     retries:
                       DefaultCryptoComponentOutboundRetryPolicy: {policy: constant, duration: 1ms, maxRetries: 2}
                 """);
-        runtime = InlayRuntimes.builder(RuntimeOptions.of("shop").withResourcesPaths(List.of(folder)))
+        runtime = new RuntimeBuilder(RuntimeOptions.of("shop").withResourcesPaths(List.of(folder)))
                 .factories(List.of(vault))
                 .metrics(metrics)
                 .hotReload(vault, Duration.ofMillis(50))

@@ -1,12 +1,12 @@
 package dev.inlay.component.redis;
 
+import dev.inlay.RuntimeBuilder;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import dev.inlay.InlayRuntime;
-import dev.inlay.InlayRuntimes;
 import dev.inlay.RuntimeOptions;
 import dev.inlay.actor.ActorKey;
 import dev.inlay.actor.RawActorClient;
@@ -367,7 +367,7 @@ class ClusterJournalTests {
     private RawActorClient start() {
         Map<String, String> metadata =
                 Map.of("redisHost", cluster.left().address(), "redisType", "cluster", "actorStateStore", "true");
-        InlayRuntime runtime = InlayRuntimes.builder(RuntimeOptions.of("shop").withHostAddress("127.0.0.1"))
+        InlayRuntime runtime = new RuntimeBuilder(RuntimeOptions.of("shop").withHostAddress("127.0.0.1"))
                 .withoutSecondInstanceProbe()
                 .factories(List.of(new RedisStateStoreFactory()))
                 .component(ComponentManifest.of(

@@ -1,5 +1,6 @@
 package dev.inlay.component.redis;
 
+import dev.inlay.RuntimeBuilder;
 import static dev.inlay.component.redis.TestRuntimes.LIMIT;
 import static dev.inlay.component.redis.TestRuntimes.manifest;
 import static dev.inlay.component.redis.TestRuntimes.ok;
@@ -14,7 +15,6 @@ import ch.qos.logback.classic.Logger;
 import ch.qos.logback.classic.spi.ILoggingEvent;
 import ch.qos.logback.core.read.ListAppender;
 import dev.inlay.InlayRuntime;
-import dev.inlay.InlayRuntimes;
 import dev.inlay.RuntimeOptions;
 import dev.inlay.actor.ActorKey;
 import dev.inlay.actor.RawActorClient;
@@ -115,9 +115,9 @@ class ClusterTlsTests {
         redis.commands().flushall();
     }
 
-    private static InlayRuntimes.Builder member(RuntimeOptions options, int database, @Nullable ClusterKeys keys) {
+    private static RuntimeBuilder member(RuntimeOptions options, int database, @Nullable ClusterKeys keys) {
         Map<String, String> metadata = Map.of("redisHost", redis.address(), "redisDB", String.valueOf(database));
-        return InlayRuntimes.builder(options)
+        return new RuntimeBuilder(options)
                 .factories(List.of(new RedisClusterStoreFactory()))
                 .defaultActorStore("statestore")
                 .component(manifest("statestore", "state.redis", metadata))
@@ -125,15 +125,15 @@ class ClusterTlsTests {
                         manifest("cluster", "cluster.redis", metadata), Duration.ofSeconds(10), keys));
     }
 
-    private static InlayRuntimes.Builder member(String appId) {
+    private static RuntimeBuilder member(String appId) {
         return member(options(appId), 0, null);
     }
 
-    private static InlayRuntimes.Builder member(String appId, ClusterKeys keys) {
+    private static RuntimeBuilder member(String appId, ClusterKeys keys) {
         return member(options(appId), 0, keys);
     }
 
-    private InlayRuntime start(InlayRuntimes.Builder builder) {
+    private InlayRuntime start(RuntimeBuilder builder) {
         return runtimes.start(builder, "", request -> {
             calls.incrementAndGet();
             return (request.method().equals("slow") ? slowCall.asMono() : Mono.<Void>empty())
@@ -163,7 +163,7 @@ class ClusterTlsTests {
     }
 
     /** Calls this port, whatever the member list says. */
-    private static InlayRuntimes.Builder calling(int port, InlayRuntimes.Builder builder) {
+    private static RuntimeBuilder calling(int port, RuntimeBuilder builder) {
         return builder.factories(List.of(new RedisClusterStoreFactory(), new FixedAddress(port)))
                 .defaultNameResolver(manifest("fixed", "nameresolution.fixed", Map.of()));
     }
@@ -231,13 +231,13 @@ class ClusterTlsTests {
     @Test
     void theNetworkDoesNotSeeWhatMembersSend() throws IOException {
         InlayRuntime bank = start(member("bank"));
-        InlayRuntime open = start(InlayRuntimes.builder(options("bank")));
+        InlayRuntime open = start(new RuntimeBuilder(options("bank")));
 
         assertThat(bytesOnTheWire(member("shop"), bank)).isNotEmpty().doesNotContain(PAYLOAD, "hello");
-        assertThat(bytesOnTheWire(InlayRuntimes.builder(options("shop")), open)).contains(PAYLOAD, "hello");
+        assertThat(bytesOnTheWire(new RuntimeBuilder(options("shop")), open)).contains(PAYLOAD, "hello");
     }
 
-    private String bytesOnTheWire(InlayRuntimes.Builder caller, InlayRuntime callee) throws IOException {
+    private String bytesOnTheWire(RuntimeBuilder caller, InlayRuntime callee) throws IOException {
         ByteArrayOutputStream wire = new ByteArrayOutputStream();
         try (TcpProxy proxy = TcpProxy.to(portOf(callee))) {
             proxy.copyTo(wire);
@@ -425,7 +425,7 @@ class ClusterTlsTests {
                 Duration.ofSeconds(2),
                 null);
         InlayRuntime runtime =
-                runtimes.build(InlayRuntimes.builder(options("bank").withInternalGrpcPort(ports.get(1)))
+                runtimes.build(new RuntimeBuilder(options("bank").withInternalGrpcPort(ports.get(1)))
                         .factories(List.of(new RedisClusterStoreFactory()))
                         .cluster(settings));
 

@@ -1,5 +1,6 @@
 package dev.inlay.component.redis;
 
+import dev.inlay.RuntimeBuilder;
 import static dev.inlay.component.redis.TestRuntimes.LIMIT;
 import static dev.inlay.component.redis.TestRuntimes.manifest;
 import static dev.inlay.component.redis.TestRuntimes.ok;
@@ -9,7 +10,6 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import dev.inlay.InlayRuntime;
-import dev.inlay.InlayRuntimes;
 import dev.inlay.actor.ActorKey;
 import dev.inlay.actor.RawActorClient;
 import dev.inlay.cluster.ClusterSettings;
@@ -58,9 +58,9 @@ class PortWhenNeededTests {
         redis.close();
     }
 
-    private InlayRuntimes.Builder member(String appId, int port) {
+    private RuntimeBuilder member(String appId, int port) {
         Map<String, String> metadata = Map.of("redisHost", redis.address());
-        return InlayRuntimes.builder(options(appId).withInternalGrpcPort(port))
+        return new RuntimeBuilder(options(appId).withInternalGrpcPort(port))
                 .factories(List.of(new RedisClusterStoreFactory()))
                 .defaultActorStore("statestore")
                 .component(manifest("statestore", "state.redis", metadata))
@@ -68,7 +68,7 @@ class PortWhenNeededTests {
                         manifest("cluster", "cluster.redis", metadata), ClusterSettings.DEFAULT_LEASE, null));
     }
 
-    private InlayRuntime start(InlayRuntimes.Builder member, String actorType) {
+    private InlayRuntime start(RuntimeBuilder member, String actorType) {
         return runtimes.start(member, actorType, request -> {
             calls.add(request.method());
             return Mono.just(ok("{}"));

@@ -1,11 +1,11 @@
 package dev.inlay.component.redis;
 
+import dev.inlay.RuntimeBuilder;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.catchThrowable;
 import static org.awaitility.Awaitility.await;
 
-import dev.inlay.InlayRuntimes;
 import dev.inlay.actor.ActorKey;
 import dev.inlay.actor.RawActorClient;
 import dev.inlay.message.InvokeRequest;
@@ -220,7 +220,7 @@ class RedisLayoutTests {
     @Test
     void theUsualSaveOfAnActorTakesTheShortScript() {
         try (TestRuntimes runtimes = new TestRuntimes()) {
-            InlayRuntimes.Builder builder = InlayRuntimes.builder(TestRuntimes.options("shop"))
+            RuntimeBuilder builder = new RuntimeBuilder(TestRuntimes.options("shop"))
                     .withoutSecondInstanceProbe()
                     .defaultActorStore("statestore")
                     .component(

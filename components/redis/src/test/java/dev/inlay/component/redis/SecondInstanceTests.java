@@ -1,5 +1,6 @@
 package dev.inlay.component.redis;
 
+import dev.inlay.RuntimeBuilder;
 import static dev.inlay.component.redis.TestRuntimes.LIMIT;
 import static dev.inlay.component.redis.TestRuntimes.manifest;
 import static dev.inlay.component.redis.TestRuntimes.ok;
@@ -8,7 +9,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import dev.inlay.InlayRuntime;
-import dev.inlay.InlayRuntimes;
 import dev.inlay.actor.ActorClient;
 import dev.inlay.actor.ActorKey;
 import dev.inlay.job.JobClient;
@@ -27,13 +27,13 @@ import reactor.core.publisher.Mono;
 @Tag("slow")
 class SecondInstanceTests {
 
-    private static InlayRuntimes.Builder builder(EmbeddedRedis redis, String appId) {
-        return InlayRuntimes.builder(options(appId))
+    private static RuntimeBuilder builder(EmbeddedRedis redis, String appId) {
+        return new RuntimeBuilder(options(appId))
                 .defaultActorStore("statestore")
                 .component(manifest("statestore", "state.redis", Map.of("redisHost", redis.address())));
     }
 
-    private static InlayRuntime start(TestRuntimes runtimes, InlayRuntimes.Builder builder, String actorType) {
+    private static InlayRuntime start(TestRuntimes runtimes, RuntimeBuilder builder, String actorType) {
         return runtimes.start(builder, actorType, request -> Mono.just(ok("")));
     }
 

@@ -1,5 +1,6 @@
 package dev.inlay.component.redis;
 
+import dev.inlay.RuntimeBuilder;
 import static dev.inlay.component.redis.TestRuntimes.LIMIT;
 import static dev.inlay.component.redis.TestRuntimes.manifest;
 import static dev.inlay.component.redis.TestRuntimes.ok;
@@ -9,7 +10,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import dev.inlay.InlayRuntime;
-import dev.inlay.InlayRuntimes;
 import dev.inlay.actor.ActorKey;
 import dev.inlay.actor.RawActorClient;
 import dev.inlay.cluster.ClusterSettings;
@@ -81,7 +81,7 @@ class ThreeInstancesTests {
         // The first clock is ahead and the last one behind, which must change nothing.
         Duration skew = Duration.ofMinutes(2).multipliedBy(1L - Integer.parseInt(name));
         Map<String, String> metadata = Map.of("redisHost", redis.address());
-        InlayRuntimes.Builder member = InlayRuntimes.builder(options("shop"))
+        RuntimeBuilder member = new RuntimeBuilder(options("shop"))
                 .time(TimeSource.system().withClock(() -> Instant.now().plus(skew)))
                 .factories(List.of(new RedisClusterStoreFactory()))
                 .defaultActorStore("statestore")

@@ -1,7 +1,7 @@
 package dev.inlay.spring.autoconfigure;
 
+import dev.inlay.RuntimeBuilder;
 import dev.inlay.InlayRuntime;
-import dev.inlay.InlayRuntimes;
 import dev.inlay.cluster.ClusterSettings;
 import dev.inlay.cluster.internal.move.DataLocationException;
 import dev.inlay.component.AppIdentity;
@@ -56,7 +56,7 @@ final class ClusterConfigurer {
      * @param factories those that are beans
      * @throws InvalidConfigurationPropertyValueException with cause and cure
      */
-    void configure(InlayRuntimes.Builder builder, List<ComponentFactory> factories) {
+    void configure(RuntimeBuilder builder, List<ComponentFactory> factories) {
         InlayProperties.Cluster settings = properties.cluster();
         if (settings.lease().compareTo(MIN_LEASE) < 0) {
             throw new InvalidConfigurationPropertyValueException(

@@ -1,6 +1,6 @@
 package dev.inlay.spring.autoconfigure;
 
-import dev.inlay.InlayRuntimes;
+import dev.inlay.RuntimeBuilder;
 import dev.inlay.annotation.InternalApi;
 import dev.inlay.component.AppIdentity;
 import dev.inlay.component.ComponentFactory;
@@ -36,13 +36,13 @@ public final class EarlyRuntimeSettings implements AutoCloseable {
     }
 
     /** A builder from the current properties. In Kubernetes, the first call blocks until the operator has sent the manifests. */
-    public InlayRuntimes.Builder runtimeBuilder() {
+    public RuntimeBuilder runtimeBuilder() {
         // A property may have a placeholder that cannot be resolved yet. The application context reports what is still
         // wrong then.
         InlayProperties properties = Binder.get(environment)
                 .bindOrCreate("inlay", Bindable.of(InlayProperties.class), new IgnoreErrorsBindHandler());
         AppIdentity app = new AppIdentityResolver(environment, sources()).resolve(properties);
-        InlayRuntimes.Builder builder =
+        RuntimeBuilder builder =
                 new RuntimePropertiesMapper(properties, environment).runtimeBuilder(app, factories());
         if (!properties.kubernetes().enabled()) {
             return builder;

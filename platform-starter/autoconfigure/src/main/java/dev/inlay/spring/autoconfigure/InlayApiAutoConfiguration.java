@@ -1,5 +1,6 @@
 package dev.inlay.spring.autoconfigure;
 
+import dev.inlay.RuntimeBuilder;
 import dev.inlay.InlayRuntime;
 import dev.inlay.RuntimeOptions;
 import dev.inlay.annotation.InternalApi;
@@ -80,7 +81,7 @@ public class InlayApiAutoConfiguration {
     @Bean
     @ConditionalOnMissingBean(name = "inlayMeasuredRuntime")
     InlayRuntimeCustomizer inlayMeasuredRuntime(DaprMetrics metrics) {
-        return builder -> builder.metrics(metrics);
+        return builder -> RuntimeBuilder.of(builder).metrics(metrics);
     }
 
     @Bean

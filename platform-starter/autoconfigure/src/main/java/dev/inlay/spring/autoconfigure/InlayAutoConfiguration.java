@@ -1,7 +1,7 @@
 package dev.inlay.spring.autoconfigure;
 
+import dev.inlay.RuntimeBuilder;
 import dev.inlay.InlayRuntime;
-import dev.inlay.InlayRuntimes;
 import dev.inlay.actor.typed.ActorClass;
 import dev.inlay.annotation.InternalApi;
 import dev.inlay.app.AppChannel;
@@ -155,7 +155,7 @@ public class InlayAutoConfiguration {
         RuntimePropertiesMapper mapper = new RuntimePropertiesMapper(properties, environment, choice);
         mapper.checkClusterProperties();
         List<ComponentFactory> ownFactories = factories.stream().toList();
-        InlayRuntimes.Builder builder = mapper.runtimeBuilder(app, ownFactories).codec(codec);
+        RuntimeBuilder builder = mapper.runtimeBuilder(app, ownFactories).codec(codec);
         if (mapper.opensPortWhenNeeded(hasBean(context, ActorClass.class) || hasBean(context, WorkflowType.class))) {
             builder.openPortWhenNeeded();
         }

@@ -1,5 +1,6 @@
 package dev.inlay.spring.autoconfigure;
 
+import dev.inlay.RuntimeBuilder;
 import dev.inlay.annotation.InternalApi;
 import dev.inlay.component.AppIdentity;
 import dev.inlay.component.reload.HotReload;
@@ -111,7 +112,8 @@ public class InlayKubernetesAutoConfiguration {
     InlayRuntimeCustomizer inlayKubernetesCustomizer(
             ControlPlaneConnection connection, InlayProperties properties, Environment environment) {
         RuntimePropertiesMapper mapper = new RuntimePropertiesMapper(properties, environment);
-        return builder -> {
+        return settings -> {
+            RuntimeBuilder builder = RuntimeBuilder.of(settings);
             connection.membership().applyTo(builder);
             builder.readiness(connection.readiness())
                     .hotReload(LoggingReloadListener.INSTANCE, HotReload.DEFAULT_PERIOD);

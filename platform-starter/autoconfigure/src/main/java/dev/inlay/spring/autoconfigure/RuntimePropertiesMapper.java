@@ -1,7 +1,7 @@
 package dev.inlay.spring.autoconfigure;
 
+import dev.inlay.RuntimeBuilder;
 import dev.inlay.InlayRuntime;
-import dev.inlay.InlayRuntimes;
 import dev.inlay.RuntimeOptions;
 import dev.inlay.component.AppIdentity;
 import dev.inlay.component.ComponentFactory;
@@ -91,8 +91,8 @@ final class RuntimePropertiesMapper {
      *
      * @param factories component factories that the application defines as beans
      */
-    InlayRuntimes.Builder runtimeBuilder(AppIdentity app, List<ComponentFactory> factories) {
-        InlayRuntimes.Builder builder = InlayRuntimes.builder(runtimeOptions(app))
+    RuntimeBuilder runtimeBuilder(AppIdentity app, List<ComponentFactory> factories) {
+        RuntimeBuilder builder = new RuntimeBuilder(runtimeOptions(app))
                 .defaultStore(properties.state().defaultStore())
                 .defaultActorStore(properties.state().defaultStore())
                 .encryption(

@@ -4,7 +4,6 @@ import dev.inlay.job.JobMethodStatus;
 import dev.inlay.job.JobRun;
 import dev.inlay.job.TaskInfo;
 import dev.inlay.job.TaskState;
-import dev.inlay.job.internal.DeclaredJobs;
 import dev.inlay.job.internal.store.FailedJobs;
 import dev.inlay.job.internal.store.FailureReport;
 import dev.inlay.job.internal.store.JobListing;
@@ -12,6 +11,7 @@ import dev.inlay.job.internal.store.QueueNames;
 import dev.inlay.job.internal.store.QueuedJob;
 import dev.inlay.job.internal.trigger.JobKeys;
 import dev.inlay.job.internal.trigger.NameTable;
+import dev.inlay.job.internal.trigger.ReservedJobs;
 import dev.inlay.job.internal.trigger.TaskNames;
 import dev.inlay.job.internal.trigger.Trigger;
 import dev.inlay.scheduler.JobKey;
@@ -296,7 +296,7 @@ final class StoredTasks {
         Trigger trigger = job.trigger();
         return trigger.key().startsWith(store.failedPrefix())
                 ? QueueNames.isFailed(job.queue()) || !JobKeys.isActorTarget(trigger.target())
-                : trigger.key().equals(store.keyPrefix() + trigger.name()) && !DeclaredJobs.isInternal(trigger.name());
+                : trigger.key().equals(store.keyPrefix() + trigger.name()) && !ReservedJobs.contains(trigger.name());
     }
 
     private TaskInfo describe(JobListing.Listed job, TaskState state, Instant time, @Nullable String runId) {

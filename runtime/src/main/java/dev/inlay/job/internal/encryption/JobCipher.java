@@ -5,11 +5,11 @@ import dev.inlay.internal.encryption.Ciphertext;
 import dev.inlay.internal.encryption.Keyring;
 import dev.inlay.internal.schedule.Outcome;
 import dev.inlay.job.JobRun;
-import dev.inlay.job.internal.DeclaredJobs;
 import dev.inlay.job.internal.control.RunReport;
 import dev.inlay.job.internal.control.TaskText;
 import dev.inlay.job.internal.run.DataTypes;
 import dev.inlay.job.internal.store.FailureReport;
+import dev.inlay.job.internal.trigger.ReservedJobs;
 import dev.inlay.job.internal.trigger.TaskNames;
 import dev.inlay.scheduler.FailedTrigger;
 import dev.inlay.scheduler.Job;
@@ -35,7 +35,7 @@ record JobCipher(Keyring keys) {
     Job encrypt(Job job) {
         String name = job.key().name();
         byte[] value = job.data().value();
-        if (!keys.encrypts() || DeclaredJobs.isInternal(name)) {
+        if (!keys.encrypts() || ReservedJobs.contains(name)) {
             if (Ciphertext.withFingerprint(value) != null) {
                 throw new JobSchedulerException(
                         JobSchedulerException.Reason.INVALID,

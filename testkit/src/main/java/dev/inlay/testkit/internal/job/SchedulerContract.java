@@ -1,5 +1,6 @@
 package dev.inlay.testkit.internal.job;
 
+import dev.inlay.job.internal.trigger.ReservedJobs;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 import static org.awaitility.Awaitility.await;
@@ -8,7 +9,6 @@ import dev.inlay.component.AppIdentity;
 import dev.inlay.internal.schedule.JobNotFoundException;
 import dev.inlay.internal.schedule.UndeliveredException;
 import dev.inlay.job.internal.DeclaredJobs;
-import dev.inlay.job.internal.DormantSchedules;
 import dev.inlay.job.internal.control.ControlCall;
 import dev.inlay.job.internal.control.JobControl;
 import dev.inlay.scheduler.DueJob;
@@ -187,7 +187,7 @@ public abstract class SchedulerContract {
         Instant hourly = declare("@every 1h");
 
         assertThat(declare("@every 3h")).isEqualTo(hourly.plus(Duration.ofHours(2)));
-        assertThat(exists(new JobKey(JobTarget.APPLICATION, DormantSchedules.PREFIX + REPORT.name())))
+        assertThat(exists(new JobKey(JobTarget.APPLICATION, ReservedJobs.DORMANT_PREFIX + REPORT.name())))
                 .isFalse();
     }
 

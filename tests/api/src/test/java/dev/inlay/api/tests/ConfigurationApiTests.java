@@ -1,11 +1,12 @@
 package dev.inlay.api.tests;
 
+import dev.inlay.RuntimeBuilder;
+import dev.inlay.network.GrpcNetwork;
 import static dev.inlay.testkit.component.Calls.await;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.inlay.InlayRuntime;
-import dev.inlay.InlayRuntimes;
 import dev.inlay.RuntimeOptions;
 import dev.inlay.api.grpc.GrpcApiServer;
 import dev.inlay.component.ComponentContext;
@@ -52,8 +53,8 @@ class ConfigurationApiTests {
 
     @BeforeEach
     void open() {
-        runtime = InlayRuntimes.builder(RuntimeOptions.of("app").withHostAddress("127.0.0.1"))
-                .eventLoops(loops)
+        runtime = new RuntimeBuilder(RuntimeOptions.of("app").withHostAddress("127.0.0.1"))
+                .network(new GrpcNetwork().withLoops(loops))
                 .factories(List.of(new ComponentFactory() {
                     @Override
                     public String type() {

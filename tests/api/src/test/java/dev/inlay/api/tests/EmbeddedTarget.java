@@ -179,7 +179,7 @@ final class EmbeddedTarget implements ApiTarget {
                         () -> channel,
                         Set.of(),
                         (request, next) -> next.apply(request),
-                        new RemoteApps(app, host, transport, resolution, TIME),
+                        BlockClients.of(new RemoteApps(app, host, transport, resolution, TIME)),
                         JobSchedulers.none(),
                         new ActorServices(
                                 null,
@@ -208,8 +208,7 @@ final class EmbeddedTarget implements ApiTarget {
         ApiBackend backend = new ApiBackend(
                 app,
                 registry,
-                new Clients(blocks),
-                proxy,
+                new Clients(blocks), BlockClients.of(proxy),
                 new TestMetadata(setup.appId),
                 new Readiness(),
                 setup.telemetry,

@@ -1,5 +1,7 @@
 package dev.inlay.api.tests;
 
+import dev.inlay.app.GrpcServices;
+import dev.inlay.app.GrpcCallbacks;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
@@ -29,7 +31,6 @@ import io.dapr.v1.DaprAppCallbackProtos.JobEventRequest;
 import io.dapr.v1.DaprAppCallbackProtos.JobEventResponse;
 import io.dapr.v1.DaprGrpc;
 import io.dapr.v1.DaprJobsProtos;
-import io.grpc.Channel;
 import io.grpc.ManagedChannel;
 import io.grpc.Server;
 import io.grpc.Status;
@@ -45,7 +46,6 @@ import java.util.Map;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
-import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -126,8 +126,8 @@ class JobApiTests extends AppCallbackAlphaGrpc.AppCallbackAlphaImplBase implemen
     }
 
     @Override
-    public @Nullable Channel grpc() {
-        return toApplication;
+    public GrpcCallbacks grpc() {
+        return toApplication == null ? null : new GrpcServices(toApplication);
     }
 
     @Override

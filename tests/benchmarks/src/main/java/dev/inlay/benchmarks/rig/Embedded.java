@@ -1,7 +1,7 @@
 package dev.inlay.benchmarks.rig;
 
+import dev.inlay.RuntimeBuilder;
 import dev.inlay.InlayRuntime;
-import dev.inlay.InlayRuntimes;
 import dev.inlay.RuntimeOptions;
 import dev.inlay.app.AppChannel;
 import dev.inlay.app.AppHealth;
@@ -26,7 +26,7 @@ public final class Embedded {
 
     public static InlayRuntime start(RuntimeOptions options) {
         InlayRuntime runtime =
-                InlayRuntimes.builder(options.withHostAddress("127.0.0.1")).build();
+                new RuntimeBuilder(options.withHostAddress("127.0.0.1")).build();
         runtime.start().block(LIMIT);
         return runtime;
     }

@@ -1,12 +1,12 @@
 package dev.inlay.spring.outbox;
 
+import dev.inlay.RuntimeBuilder;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.tuple;
 import static org.awaitility.Awaitility.await;
 
 import dev.inlay.InlayRuntime;
-import dev.inlay.InlayRuntimes;
 import dev.inlay.RuntimeOptions;
 import dev.inlay.component.ComponentManifest;
 import dev.inlay.component.ResourceSource;
@@ -51,7 +51,7 @@ class StoredJobChangesTests {
     private final JdbcTemplate sql = new JdbcTemplate(h2);
     private final JdbcDatabase database = new JdbcDatabase(h2, false, true);
     private final List<Throwable> failures = new CopyOnWriteArrayList<>();
-    private final InlayRuntime runtime = InlayRuntimes.builder(
+    private final InlayRuntime runtime = new RuntimeBuilder(
                     RuntimeOptions.of("shop").withHostAddress("127.0.0.1"))
             .time(time)
             .component(ComponentManifest.of(

@@ -1,11 +1,11 @@
 package dev.inlay.services.aws;
 
+import dev.inlay.RuntimeBuilder;
 import static dev.inlay.testkit.component.Calls.await;
 import static dev.inlay.testkit.component.Calls.result;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.inlay.InlayRuntime;
-import dev.inlay.InlayRuntimes;
 import dev.inlay.RuntimeOptions;
 import dev.inlay.app.AppHealth;
 import dev.inlay.component.ComponentManifest;
@@ -119,7 +119,7 @@ class DynamoDbWorkflowTests {
     private void run(Consumer<WorkflowClient> use) {
         Map<String, String> fields = new HashMap<>(server.fields());
         fields.putAll(Map.of("table", table, "ttlAttributeName", "ttl", "actorStateStore", "true"));
-        InlayRuntime runtime = InlayRuntimes.builder(RuntimeOptions.of("shop").withHostAddress("127.0.0.1"))
+        InlayRuntime runtime = new RuntimeBuilder(RuntimeOptions.of("shop").withHostAddress("127.0.0.1"))
                 .component(ComponentManifest.of(
                         "statestore", "state.aws.dynamodb", "v1", fields, ResourceSource.of("the test")))
                 .withoutSecondInstanceProbe()

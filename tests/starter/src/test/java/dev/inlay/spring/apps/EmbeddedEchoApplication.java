@@ -1,5 +1,6 @@
 package dev.inlay.spring.apps;
 
+import dev.inlay.RuntimeBuilder;
 import dev.inlay.codec.JsonCodec;
 import dev.inlay.peer.ServiceAddresses;
 import dev.inlay.spring.InlayRuntimeCustomizer;
@@ -31,8 +32,9 @@ public class EmbeddedEchoApplication {
     /** @param actorTypes the actor types that the application hosts */
     @Bean
     RouterFunction<ServerResponse> echo(@Value("${actors:}") List<String> actorTypes) {
-        return RouterFunctions.route(RequestPredicates.GET("/dapr/config"), request -> ServerResponse.ok()
-                        .bodyValue(Map.of("entities", actorTypes)))
+        return RouterFunctions.route(
+                        RequestPredicates.GET("/dapr/config"),
+                        request -> ServerResponse.ok().bodyValue(Map.of("entities", actorTypes)))
                 .andRoute(RequestPredicates.all(), EmbeddedEchoApplication::respond);
     }
 
@@ -40,8 +42,9 @@ public class EmbeddedEchoApplication {
     @Bean
     InlayRuntimeCustomizer controlPlane(
             @Value("${scheduler:}") String scheduler, @Value("${placement:}") String placement) {
-        return builder ->
-                builder.scheduler(ServiceAddresses.parse(scheduler)).placement(ServiceAddresses.parse(placement));
+        return builder -> RuntimeBuilder.of(builder)
+                .scheduler(ServiceAddresses.parse(scheduler))
+                .placement(ServiceAddresses.parse(placement));
     }
 
     private static Mono<ServerResponse> respond(ServerRequest request) {
@@ -52,10 +55,12 @@ public class EmbeddedEchoApplication {
                     ServerResponse.status(status).header("x-app", "1").contentType(MediaType.APPLICATION_JSON);
             return status == 204 ? response.build() : response.bodyValue("{\"app\":\"says\"}");
         }
-        return request.bodyToMono(byte[].class).defaultIfEmpty(new byte[0]).flatMap(body -> ServerResponse.ok()
-                .contentType(MediaType.APPLICATION_JSON)
-                .bodyValue(
-                        JsonCodec.standard().encode(describe(request, new String(body, StandardCharsets.ISO_8859_1)))));
+        return request.bodyToMono(byte[].class)
+                .defaultIfEmpty(new byte[0])
+                .flatMap(body -> ServerResponse.ok()
+                        .contentType(MediaType.APPLICATION_JSON)
+                        .bodyValue(JsonCodec.standard()
+                                .encode(describe(request, new String(body, StandardCharsets.ISO_8859_1)))));
     }
 
     private static Map<String, Object> describe(ServerRequest request, String body) {

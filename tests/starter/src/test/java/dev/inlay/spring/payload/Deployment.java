@@ -3,7 +3,7 @@ package dev.inlay.spring.payload;
 import static org.awaitility.Awaitility.await;
 
 import dev.inlay.InlayRuntime;
-import dev.inlay.InlayRuntimes;
+import dev.inlay.RuntimeBuilder;
 import dev.inlay.RuntimeOptions;
 import dev.inlay.api.ApiServers;
 import dev.inlay.app.AppChannels;
@@ -112,7 +112,7 @@ final class Deployment {
                 4 << 20,
                 JsonCodec.standard(),
                 TimeSource.system());
-        InlayRuntime sidecar = InlayRuntimes.builder(RuntimeOptions.of(appId)
+        InlayRuntime sidecar = new RuntimeBuilder(RuntimeOptions.of(appId)
                         .withHostAddress("127.0.0.1")
                         .withResourcesPaths(List.of(resources))
                         .withConfigPaths(List.of(config)))

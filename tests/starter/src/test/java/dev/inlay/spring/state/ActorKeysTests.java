@@ -6,7 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import dev.inlay.InlayRuntime;
-import dev.inlay.InlayRuntimes;
+import dev.inlay.RuntimeBuilder;
 import dev.inlay.RuntimeOptions;
 import dev.inlay.actor.ActorKey;
 import dev.inlay.actor.RawActorClient;
@@ -303,7 +303,7 @@ class ActorKeysTests {
               metadata: [{name: connectionString, value: '%s'}, {name: actorStateStore, value: 'true'}, %s]
             """.formatted(
                         secrets, folder.resolve("state.db"), String.join(", ", metadata)));
-        InlayRuntime runtime = InlayRuntimes.builder(
+        InlayRuntime runtime = new RuntimeBuilder(
                         RuntimeOptions.of("shop").withHostAddress("127.0.0.1").withResourcesPaths(List.of(manifests)))
                 .withoutSecondInstanceProbe()
                 .factories(List.of(new SqliteStateStoreFactory(), new FileSecretStoreFactory()))

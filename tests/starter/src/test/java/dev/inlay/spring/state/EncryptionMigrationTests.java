@@ -8,7 +8,7 @@ import static org.awaitility.Awaitility.await;
 import static org.mockito.Mockito.mock;
 
 import dev.inlay.InlayRuntime;
-import dev.inlay.InlayRuntimes;
+import dev.inlay.RuntimeBuilder;
 import dev.inlay.RuntimeOptions;
 import dev.inlay.app.AppHealth;
 import dev.inlay.codec.TypeRef;
@@ -477,7 +477,7 @@ class EncryptionMigrationTests {
     private BlockingStateClient start(String stores) throws IOException {
         stop();
         Path manifests = write(stores);
-        InlayRuntimes.Builder builder = InlayRuntimes.builder(
+        RuntimeBuilder builder = new RuntimeBuilder(
                         RuntimeOptions.of("shop").withHostAddress("127.0.0.1").withResourcesPaths(List.of(manifests)))
                 .factories(List.of(new InterferingFactory(), new FileSecretStoreFactory()))
                 .encryption(keys, false)

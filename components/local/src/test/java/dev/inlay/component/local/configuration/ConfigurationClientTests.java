@@ -1,5 +1,6 @@
 package dev.inlay.component.local.configuration;
 
+import dev.inlay.RuntimeBuilder;
 import static dev.inlay.testkit.component.Calls.await;
 import static dev.inlay.testkit.component.Calls.failureOf;
 import static dev.inlay.testkit.component.Calls.result;
@@ -8,7 +9,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.inlay.InlayRuntime;
-import dev.inlay.InlayRuntimes;
 import dev.inlay.RuntimeOptions;
 import dev.inlay.app.AppHealth;
 import dev.inlay.component.ComponentContext;
@@ -67,7 +67,7 @@ class ConfigurationClientTests {
     ConfigurationClientTests(@TempDir Path folder) throws IOException {
         this.folder = folder;
         writeManifests("first");
-        runtime = InlayRuntimes.builder(
+        runtime = new RuntimeBuilder(
                         RuntimeOptions.of("shop").withHostAddress("127.0.0.1").withResourcesPaths(List.of(folder)))
                 .time(TimeSource.of(time))
                 .factories(List.of(network))

@@ -1,5 +1,6 @@
 package dev.inlay.component.local.lock;
 
+import dev.inlay.RuntimeBuilder;
 import static dev.inlay.testkit.component.Calls.await;
 import static dev.inlay.testkit.component.Calls.failureOf;
 import static dev.inlay.testkit.component.Calls.result;
@@ -8,7 +9,6 @@ import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.inlay.InlayRuntime;
-import dev.inlay.InlayRuntimes;
 import dev.inlay.RuntimeOptions;
 import dev.inlay.component.ComponentContext;
 import dev.inlay.component.ComponentFactory;
@@ -61,7 +61,7 @@ class LockClientTests {
     private final LockClient locks = start(Map.of()).client(LockClient.class);
 
     private InlayRuntime start(Map<String, String> metadata, Path... resources) {
-        InlayRuntime runtime = InlayRuntimes.builder(RuntimeOptions.of("shop").withResourcesPaths(List.of(resources)))
+        InlayRuntime runtime = new RuntimeBuilder(RuntimeOptions.of("shop").withResourcesPaths(List.of(resources)))
                 .time(TimeSource.of(clientTime))
                 .factories(List.of(network))
                 .hotReload(network, Duration.ofMinutes(1))

@@ -1,11 +1,11 @@
 package dev.inlay.component.local.pubsub;
 
+import dev.inlay.RuntimeBuilder;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 import static org.awaitility.Awaitility.await;
 
 import dev.inlay.InlayRuntime;
-import dev.inlay.InlayRuntimes;
 import dev.inlay.RuntimeOptions;
 import dev.inlay.app.AppChannel;
 import dev.inlay.app.AppHealth;
@@ -266,9 +266,9 @@ class OutboxTests implements AppChannel {
         Files.move(draft, folder.resolve("manifests.yaml"), StandardCopyOption.ATOMIC_MOVE);
     }
 
-    private void start(UnaryOperator<InlayRuntimes.Builder> customizer) {
+    private void start(UnaryOperator<RuntimeBuilder> customizer) {
         InlayRuntime started = customizer
-                .apply(InlayRuntimes.builder(
+                .apply(new RuntimeBuilder(
                         RuntimeOptions.of("shop").withHostAddress("127.0.0.1").withResourcesPaths(List.of(folder))))
                 .factories(List.of(
                         new InMemoryStateStoreFactory(),

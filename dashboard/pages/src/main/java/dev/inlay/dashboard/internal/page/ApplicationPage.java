@@ -1,5 +1,6 @@
 package dev.inlay.dashboard.internal.page;
 
+import dev.inlay.job.internal.trigger.ReservedJobs;
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.inlay.dashboard.internal.instance.AppControl;
 import dev.inlay.dashboard.internal.instance.Fleet;
@@ -9,7 +10,6 @@ import dev.inlay.dashboard.internal.traffic.Edge;
 import dev.inlay.dashboard.internal.traffic.PolicyActivity;
 import dev.inlay.dashboard.internal.viewer.Viewer;
 import dev.inlay.internal.actor.InternalActorTypes;
-import dev.inlay.job.internal.DeclaredJobs;
 import dev.inlay.time.TimeSource;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -199,7 +199,7 @@ final class ApplicationPage {
     private List<ScheduledJob> jobs(JsonNode answer) {
         List<ScheduledJob> jobs = new ArrayList<>();
         answer.path("jobs").forEach(job -> jobs.add(ScheduledJob.read(job, time.now())));
-        jobs.removeIf(job -> DeclaredJobs.isInternal(job.name()));
+        jobs.removeIf(job -> ReservedJobs.contains(job.name()));
         return jobs;
     }
 

@@ -1,6 +1,6 @@
 package dev.inlay.dashboard.internal.page;
 
-import dev.inlay.job.internal.DormantSchedules;
+import dev.inlay.job.internal.trigger.ReservedJobs;
 import dev.inlay.job.internal.control.MethodSummary;
 import dev.inlay.job.internal.trigger.TaskNames;
 import dev.inlay.time.TimeSource;
@@ -101,7 +101,7 @@ public final class Texts {
     /** The name of a job, or the method and the id of a task. */
     public String job(String name) {
         if (isDormant(name)) {
-            return name.substring(DormantSchedules.PREFIX.length()) + " (dormant)";
+            return name.substring(ReservedJobs.DORMANT_PREFIX.length()) + " (dormant)";
         }
         return name.startsWith(TaskNames.PREFIX) ? name.substring(TaskNames.PREFIX.length()) : name;
     }
@@ -113,7 +113,7 @@ public final class Texts {
 
     /** Whether a job only holds the progress of a schedule that no instance declares. */
     public boolean isDormant(String job) {
-        return job.startsWith(DormantSchedules.PREFIX);
+        return job.startsWith(ReservedJobs.DORMANT_PREFIX);
     }
 
     /** A schedule as the application has written it. */

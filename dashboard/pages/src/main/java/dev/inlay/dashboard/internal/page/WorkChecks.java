@@ -1,9 +1,9 @@
 package dev.inlay.dashboard.internal.page;
 
+import dev.inlay.job.internal.trigger.ReservedJobs;
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.inlay.dashboard.internal.instance.InstanceState;
 import dev.inlay.dashboard.internal.viewer.Viewer;
-import dev.inlay.job.internal.DormantSchedules;
 import dev.inlay.job.internal.trigger.TaskNames;
 import java.time.Duration;
 import java.time.Instant;
@@ -105,7 +105,7 @@ record WorkChecks(ApplicationApi api, Texts texts, Viewer viewer, String app, In
             case "TASKS" ->
                 Links.to(JobListPage.PATH, "app", app, "view", "waiting", "text", TaskNames.PREFIX + name + ":");
             case "JOBS" -> Links.to(JobListPage.PATH, "app", app, "view", "waiting", "text", name.replace("*", ""));
-            case "DORMANT_SCHEDULE" -> JobPage.link(app, DormantSchedules.PREFIX + name);
+            case "DORMANT_SCHEDULE" -> JobPage.link(app, ReservedJobs.DORMANT_PREFIX + name);
             case "WORKFLOWS" -> Links.to(WorkflowListPage.PATH, "app", app, "name", name);
             default -> "/applications/" + Links.encode(app);
         };

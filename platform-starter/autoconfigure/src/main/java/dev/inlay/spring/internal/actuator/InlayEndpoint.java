@@ -1,11 +1,11 @@
 package dev.inlay.spring.internal.actuator;
 
+import dev.inlay.job.internal.trigger.ReservedJobs;
 import dev.inlay.InlayRuntime;
 import dev.inlay.actor.ActorRuntimeStatus;
 import dev.inlay.actor.RawActorClient;
 import dev.inlay.error.InlayException;
 import dev.inlay.job.RawJobClient;
-import dev.inlay.job.internal.DeclaredJobs;
 import dev.inlay.pubsub.RawPublishClient;
 import dev.inlay.pubsub.RawTopicClient;
 import dev.inlay.pubsub.SubscriptionStatus;
@@ -112,7 +112,7 @@ public final class InlayEndpoint {
         return Mono.defer(() -> {
                     Instant now = time.now();
                     return jobs.list()
-                            .filter(job -> !job.key().name().equals(DeclaredJobs.REGISTRY))
+                            .filter(job -> !job.key().name().equals(ReservedJobs.REGISTRY))
                             .map(job -> new JobTime(job.key().name(), job.schedule(), jobs.nextTime(job)))
                             .collect(() -> new NextJobs(now), NextJobs::add);
                 })

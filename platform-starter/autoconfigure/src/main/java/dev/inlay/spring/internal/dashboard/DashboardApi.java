@@ -1,7 +1,7 @@
 package dev.inlay.spring.internal.dashboard;
 
+import dev.inlay.api.http.DashboardRoutes;
 import dev.inlay.InlayRuntime;
-import dev.inlay.api.http.HttpApiServer;
 import dev.inlay.cluster.ClusterStatus;
 import dev.inlay.codec.JsonCodec;
 import dev.inlay.error.ErrorMessages;
@@ -61,7 +61,7 @@ public final class DashboardApi {
             InlayRuntime runtime, @Nullable OutboxLifecycle outboxes, boolean withCommands, TimeSource time) {
         this.runtime = runtime;
         this.outboxes = outboxes;
-        this.api = HttpApiServer.forDashboard(runtime.api(() -> {}), withCommands, time);
+        this.api = new DashboardRoutes(runtime.api(() -> {}), withCommands, time)::answer;
         this.withoutCode = Flux.defer(() -> new StrandedWork(runtime).withoutCode())
                 .collectList()
                 .cache(STRANDED_MAX_AGE, time.scheduler());

@@ -1,5 +1,6 @@
 package dev.inlay.spring.internal.report;
 
+import dev.inlay.job.internal.trigger.ReservedJobs;
 import dev.inlay.internal.contract.Contracts;
 import dev.inlay.internal.contract.WorkKind;
 import dev.inlay.job.internal.DeclaredJobs;
@@ -83,7 +84,7 @@ record StrandedJobs(JobScheduler scheduler, JobRegistry registry, DeclaredJobs d
     }
 
     private static boolean isInternal(String name) {
-        return DeclaredJobs.isInternal(name) || name.startsWith(TaskNames.PREFIX);
+        return ReservedJobs.contains(name) || name.startsWith(TaskNames.PREFIX);
     }
 
     /** Those that have missed a due time. */

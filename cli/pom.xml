@@ -102,9 +102,8 @@
                 <resource>
                   <directory>../runtime/src/main/java/dev/inlay</directory>
                   <includes>
-                    <include>annotation/InternalApi.java</include>
-                    <include>identity/Pem.java</include>
-                    <include>identity/internal/Der.java</include>
+                    <include>internal/identity/Pem.java</include>
+                    <include>internal/identity/Der.java</include>
                     <include>internal/file/FolderEvents.java</include>
                     <include>internal/file/TextFiles.java</include>
                     <include>internal/text/EditDistance.java</include>

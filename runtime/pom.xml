@@ -138,13 +138,13 @@
     <dependency>
       <groupId>com.nimbusds</groupId>
       <artifactId>nimbus-jose-jwt</artifactId>
-      <!-- For JSON Web Keys in dev.inlay.crypto.internal. -->
+      <!-- For JSON Web Keys in dev.inlay.internal.crypto. -->
       <optional>true</optional>
     </dependency>
     <dependency>
       <groupId>com.nimbusds</groupId>
       <artifactId>oauth2-oidc-sdk</artifactId>
-      <!-- For dev.inlay.internal.oauth. The modules that use that package declare it. -->
+      <!-- For dev.inlay.internal.network.oauth. The modules that use that package declare it. -->
       <optional>true</optional>
     </dependency>
     <dependency>

@@ -19,7 +19,7 @@ sources_of() {
   case $1 in
   cli)
     echo "$packaging k8s/charts/inlay k8s/crds docs/errors docs/troubleshooting.md"
-    for shared in annotation identity internal/file internal/text internal/yaml; do echo "runtime/src/main/java/dev/inlay/$shared"; done
+    for shared in internal/identity internal/file internal/text internal/yaml; do echo "runtime/src/main/java/dev/inlay/$shared"; done
     ;;
   control-plane) echo "$packaging $libraries process-support dashboard/pages" ;;
   sidecar) echo "$packaging protocol runtime components process-support testkit" ;;

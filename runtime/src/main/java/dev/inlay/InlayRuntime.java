@@ -1,13 +1,13 @@
 package dev.inlay;
 
 import dev.inlay.annotation.InternalApi;
-import dev.inlay.api.ApiBackend;
-import dev.inlay.api.Shutdown;
-import dev.inlay.app.AppChannel;
-import dev.inlay.app.AppHealth;
-import dev.inlay.cluster.ClusterStatus;
 import dev.inlay.component.AppIdentity;
 import dev.inlay.component.ComponentStatus;
+import dev.inlay.internal.app.AppChannel;
+import dev.inlay.internal.app.AppHealth;
+import dev.inlay.internal.cluster.ClusterStatus;
+import dev.inlay.internal.endpoint.ApiBackend;
+import dev.inlay.internal.endpoint.Shutdown;
 import dev.inlay.invoke.InvokeClient;
 import dev.inlay.peer.PeerAddress;
 import dev.inlay.secret.SecretClient;

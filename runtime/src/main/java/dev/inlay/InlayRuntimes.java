@@ -3,6 +3,7 @@ package dev.inlay;
 import dev.inlay.codec.JsonCodec;
 import dev.inlay.component.ComponentFactory;
 import dev.inlay.component.ComponentManifest;
+import dev.inlay.internal.boot.RuntimeBuilder;
 import dev.inlay.metadata.RuntimeMetadata;
 import dev.inlay.time.TimeSource;
 import io.github.resilience4j.circuitbreaker.CircuitBreakerRegistry;

@@ -8,11 +8,11 @@ import dev.inlay.controlplane.process.EnvironmentVariables;
 import dev.inlay.controlplane.process.HealthzServer;
 import dev.inlay.controlplane.process.MetricsEndpoint;
 import dev.inlay.controlplane.process.ProcessExit;
-import dev.inlay.controlplane.process.Readiness;
-import dev.inlay.controlplane.process.ShutdownDelay;
-import dev.inlay.controlplane.process.StartupException;
-import dev.inlay.identity.KeyPairs;
-import dev.inlay.metrics.ProgramMetrics;
+import dev.inlay.controlplane.process.ProcessReadiness;
+import dev.inlay.controlplane.process.ProcessShutdownDelay;
+import dev.inlay.controlplane.process.RoleStartException;
+import dev.inlay.internal.network.identity.KeyPairs;
+import dev.inlay.internal.network.metrics.ProgramMetrics;
 import dev.inlay.process.flag.ParsedFlags;
 import dev.inlay.time.TimeSource;
 import io.fabric8.kubernetes.client.KubernetesClient;
@@ -43,24 +43,24 @@ class ControlPlaneConfiguration {
     }
 
     @Bean
-    Readiness readiness(TimeSource time) {
-        return new Readiness(time);
+    ProcessReadiness readiness(TimeSource time) {
+        return new ProcessReadiness(time);
     }
 
     /** A role can meet all its conditions before its server listens; a caller that trusts healthz would be refused. */
     @Bean
-    ApplicationListener<ContextRefreshedEvent> rolesStarted(Readiness readiness) {
-        Readiness.Condition started = readiness.condition("the start of the roles");
+    ApplicationListener<ContextRefreshedEvent> rolesStarted(ProcessReadiness readiness) {
+        ProcessReadiness.Condition started = readiness.condition("the start of the roles");
         return refreshed -> started.met();
     }
 
     @Bean
-    ShutdownDelay shutdownDelay(
-            CommandLine line, Readiness readiness, EnvironmentVariables environment, TimeSource time) {
+    ProcessShutdownDelay shutdownDelay(
+            CommandLine line, ProcessReadiness readiness, EnvironmentVariables environment, TimeSource time) {
         // With --kubeconfig the process connects from outside of the cluster.
         boolean isPod = environment.apply("KUBERNETES_SERVICE_HOST") != null
                 && line.common().text("kubeconfig").isEmpty();
-        return new ShutdownDelay(readiness, isPod, time);
+        return new ProcessShutdownDelay(readiness, isPod, time);
     }
 
     @Bean
@@ -68,7 +68,7 @@ class ControlPlaneConfiguration {
     RoleIdentityFactory roleIdentityFactory(
             ObjectProvider<LocalSentry> sentry,
             KeyPairs keys,
-            Readiness readiness,
+            ProcessReadiness readiness,
             ProcessExit exit,
             EnvironmentVariables environment,
             TimeSource time) {
@@ -78,7 +78,7 @@ class ControlPlaneConfiguration {
     @Bean
     HealthzServer healthzServer(
             CommandLine line,
-            Readiness readiness,
+            ProcessReadiness readiness,
             ObjectProvider<HealthzServer.Resource> resources,
             LoopResources loops) {
         ParsedFlags flags = line.common();
@@ -103,7 +103,7 @@ class ControlPlaneConfiguration {
                     CommandLine.socketAddress(flags.text("metrics-listen-address"), Integer.parseInt(port));
             return new MetricsEndpoint(listen, metrics, loops, flags.isEnabled("enable-metrics"));
         } catch (IllegalArgumentException e) {
-            throw new StartupException(
+            throw new RoleStartException(
                     line.roles().iterator().next().scope(),
                     "failed to parse metrics port from port " + port + " (expected: --metrics-port with a number from 0"
                             + " to 65535)",

@@ -1,6 +1,6 @@
 package dev.inlay.controlplane;
 
-import dev.inlay.controlplane.process.StartupException;
+import dev.inlay.controlplane.process.RoleStartException;
 import dev.inlay.error.AddressUnavailableException;
 import java.util.Optional;
 import org.springframework.boot.SpringBootExceptionReporter;
@@ -26,7 +26,7 @@ final class StartupFailureReporter implements SpringBootExceptionReporter {
     /** The cause that explains the failure to the user; empty for an unexpected failure. */
     static Optional<RuntimeException> findReason(Throwable failure) {
         for (Throwable cause = failure; cause != null; cause = cause.getCause()) {
-            if (cause instanceof StartupException startup) {
+            if (cause instanceof RoleStartException startup) {
                 return Optional.of(startup);
             }
             if (cause instanceof AddressUnavailableException address) {
@@ -38,6 +38,6 @@ final class StartupFailureReporter implements SpringBootExceptionReporter {
 
     /** The log scope for the failure. */
     static String scope(RuntimeException reason, String defaultScope) {
-        return reason instanceof StartupException startup ? startup.scope() : defaultScope;
+        return reason instanceof RoleStartException startup ? startup.scope() : defaultScope;
     }
 }

@@ -5,22 +5,22 @@ import static org.assertj.core.api.Assertions.assertThatNoException;
 import static org.awaitility.Awaitility.await;
 
 import dev.inlay.component.AppIdentity;
-import dev.inlay.component.Manifests;
 import dev.inlay.controlplane.placement.HostConnection;
 import dev.inlay.controlplane.process.EnvironmentVariables;
-import dev.inlay.identity.IdentityRequest;
-import dev.inlay.identity.IdentityTls;
-import dev.inlay.identity.KeyAlgorithm;
-import dev.inlay.identity.KeyPairs;
-import dev.inlay.identity.PeerMatchers;
-import dev.inlay.identity.Pem;
-import dev.inlay.identity.RenewingIdentity;
-import dev.inlay.identity.SentryClient;
-import dev.inlay.identity.SentryTokens;
-import dev.inlay.identity.SpiffeId;
-import dev.inlay.identity.TrustAnchors;
-import dev.inlay.operator.ControlPlaneOptions;
-import dev.inlay.operator.ControlPlaneSettings;
+import dev.inlay.internal.component.Manifests;
+import dev.inlay.internal.identity.KeyAlgorithm;
+import dev.inlay.internal.identity.Pem;
+import dev.inlay.internal.identity.SpiffeId;
+import dev.inlay.internal.network.identity.IdentityRequest;
+import dev.inlay.internal.network.identity.IdentityTls;
+import dev.inlay.internal.network.identity.KeyPairs;
+import dev.inlay.internal.network.identity.PeerMatchers;
+import dev.inlay.internal.network.identity.RenewingIdentity;
+import dev.inlay.internal.network.identity.SentryClient;
+import dev.inlay.internal.network.identity.SentryTokens;
+import dev.inlay.internal.network.identity.TrustAnchors;
+import dev.inlay.internal.network.operator.ControlPlaneOptions;
+import dev.inlay.internal.network.operator.ControlPlaneSettings;
 import dev.inlay.protocol.placement.v1.Host;
 import dev.inlay.protocol.placement.v1.PlacementGrpc;
 import dev.inlay.protocol.placement.v1.PlacementOrder;
@@ -119,14 +119,14 @@ class SingleProcessTests {
                 null,
                 true,
                 List.of());
-        dev.inlay.operator.ControlPlane application = new dev.inlay.operator.ControlPlane(
+        dev.inlay.internal.network.operator.ControlPlaneClient application = new dev.inlay.internal.network.operator.ControlPlaneClient(
                 options,
                 new AppIdentity("order-service", "default"),
                 name -> name.equals("DAPR_SENTRY_TOKEN_FILE") ? token.toString() : null,
                 TimeSource.system());
         try {
             ControlPlaneSettings membership = Objects.requireNonNull(
-                    application.connect(new dev.inlay.health.Readiness()).block(RunningControlPlane.LIMIT));
+                    application.connect(new dev.inlay.internal.health.Readiness()).block(RunningControlPlane.LIMIT));
             Manifests manifests = Objects.requireNonNull(membership.manifests());
             assertThat(manifests.resources()).singleElement().satisfies(component -> assertThat(component.name())
                     .isEqualTo("orders"));

@@ -5,8 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.inlay.controlplane.flag.CommandLine;
 import dev.inlay.controlplane.flag.Role;
 import dev.inlay.controlplane.process.EnvironmentVariables;
-import dev.inlay.controlplane.process.LifecyclePhases;
-import dev.inlay.controlplane.process.Readiness;
+import dev.inlay.controlplane.process.ProcessPhases;
+import dev.inlay.controlplane.process.ProcessReadiness;
 import dev.inlay.testkit.process.FreePorts;
 import java.util.ArrayList;
 import java.util.List;
@@ -22,9 +22,9 @@ class StartOrderTests {
     /** A role that has no unmet condition, but does not listen yet. */
     private final class StartingRole implements SmartLifecycle {
 
-        private final Readiness readiness;
+        private final ProcessReadiness readiness;
 
-        StartingRole(Readiness readiness) {
+        StartingRole(ProcessReadiness readiness) {
             this.readiness = readiness;
         }
 
@@ -43,7 +43,7 @@ class StartOrderTests {
 
         @Override
         public int getPhase() {
-            return LifecyclePhases.ROLES;
+            return ProcessPhases.ROLES;
         }
     }
 
@@ -60,11 +60,11 @@ class StartOrderTests {
             context.register(ControlPlaneConfiguration.class);
             context.registerBean(CommandLine.class, () -> line);
             context.registerBean(EnvironmentVariables.class, () -> name -> null);
-            context.registerBean(StartingRole.class, () -> new StartingRole(context.getBean(Readiness.class)));
+            context.registerBean(StartingRole.class, () -> new StartingRole(context.getBean(ProcessReadiness.class)));
             context.refresh();
 
             assertThat(readyDuringStart).containsExactly(false);
-            assertThat(context.getBean(Readiness.class).isReady()).isTrue();
+            assertThat(context.getBean(ProcessReadiness.class).isReady()).isTrue();
         }
     }
 }

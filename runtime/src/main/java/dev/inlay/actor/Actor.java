@@ -1,5 +1,6 @@
 package dev.inlay.actor;
 
+import dev.inlay.internal.actor.ActorType;
 import java.lang.annotation.Documented;
 import java.lang.annotation.ElementType;
 import java.lang.annotation.Retention;

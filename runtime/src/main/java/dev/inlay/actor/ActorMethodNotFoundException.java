@@ -1,5 +1,7 @@
 package dev.inlay.actor;
 
+import dev.inlay.annotation.InternalApi;
+
 /** Signals that an actor has no method with the name that was called. */
 public final class ActorMethodNotFoundException extends RuntimeException {
 
@@ -16,7 +18,8 @@ public final class ActorMethodNotFoundException extends RuntimeException {
     }
 
     /** Other instances recognize the exception by this text. */
-    static String message(ActorKey actor, String method) {
+    @InternalApi
+public static String message(ActorKey actor, String method) {
         return "actor method not found: actors/" + actor.type() + "/" + actor.id() + "/method/" + method;
     }
 }

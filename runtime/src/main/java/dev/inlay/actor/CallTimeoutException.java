@@ -1,22 +1,24 @@
 package dev.inlay.actor;
 
+import dev.inlay.annotation.InternalApi;
 import dev.inlay.error.ActorError;
 import dev.inlay.error.ErrorCode;
-import dev.inlay.error.ErrorMessages;
 import dev.inlay.error.InlayException;
+import dev.inlay.internal.error.ErrorMessages;
 import dev.inlay.peer.PeerException;
 import dev.inlay.resiliency.OperationTimeoutException;
 import dev.inlay.resiliency.StatusCode;
 
 /** A resiliency policy has ended the call of an actor. As in Dapr, only its gRPC status differs from that of other failures. */
-final class CallTimeoutException extends InlayException {
+public final class CallTimeoutException extends InlayException {
 
     private static final long serialVersionUID = 1;
 
     private static final StatusCode DEADLINE_EXCEEDED = StatusCode.grpc(4);
 
     /** The exception for a call that has failed with this error. */
-    static InlayException orOtherFailure(Throwable error) {
+    @InternalApi
+public static InlayException orOtherFailure(Throwable error) {
         String text = ActorError.INVOKE.text(ErrorMessages.of(error));
         boolean isTimeout = error instanceof OperationTimeoutException
                 || (error instanceof PeerException peer && peer.statusCode().equals(DEADLINE_EXCEEDED));

@@ -1,6 +1,6 @@
 package dev.inlay.actor;
 
-import dev.inlay.time.Durations;
+import dev.inlay.internal.time.Durations;
 import java.time.Duration;
 import java.time.Instant;
 

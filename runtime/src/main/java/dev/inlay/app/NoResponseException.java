@@ -7,10 +7,10 @@ import org.jspecify.annotations.Nullable;
  * A call ended without a response: the connection could not be opened, or it broke. The message says so if the call may
  * have been executed anyway. Has no stack trace, because the cause is the network.
  */
-@InternalApi
 public final class NoResponseException extends RuntimeException {
 
-    static final String MAY_HAVE_BEEN_EXECUTED = "; the call may have been executed";
+    @InternalApi
+public static final String MAY_HAVE_BEEN_EXECUTED = "; the call may have been executed";
 
     private final boolean mayHaveBeenExecuted;
 
@@ -26,7 +26,8 @@ public final class NoResponseException extends RuntimeException {
     }
 
     /** Whether an error text, possibly of another instance, reports a call that may have been executed. */
-    static boolean isUncertain(@Nullable String message) {
+    @InternalApi
+public static boolean isUncertain(@Nullable String message) {
         return message != null && message.contains(MAY_HAVE_BEEN_EXECUTED);
     }
 

@@ -1,6 +1,4 @@
-/**
- * Calls the application that this runtime serves, and checks its health.
- */
+/** The failure of a call that got no response. */
 @NullMarked
 package dev.inlay.app;
 

@@ -1,8 +1,8 @@
 package dev.inlay.binding;
 
 import dev.inlay.error.BindingError;
-import dev.inlay.error.ErrorMessages;
 import dev.inlay.error.InlayException;
+import dev.inlay.internal.error.ErrorMessages;
 import java.util.Map;
 
 /** Thrown by {@link BindingClient} when a call of an output binding fails. Its code is {@link BindingError#INVOKE}. */

@@ -1,8 +1,9 @@
 package dev.inlay.binding;
 
-import dev.inlay.binding.internal.BindingData;
+import dev.inlay.annotation.InternalApi;
 import dev.inlay.codec.JsonCodec;
 import dev.inlay.codec.TypeRef;
+import dev.inlay.internal.binding.BindingData;
 import dev.inlay.internal.event.ContentType;
 import java.lang.reflect.Type;
 import java.nio.charset.Charset;
@@ -20,7 +21,8 @@ public final class BindingResult {
     private final Map<String, String> metadata;
     private final JsonCodec json;
 
-    BindingResult(byte[] bytes, Map<String, String> metadata, JsonCodec json) {
+    @InternalApi
+public BindingResult(byte[] bytes, Map<String, String> metadata, JsonCodec json) {
         this.bytes = bytes;
         this.metadata = metadata;
         this.json = json;

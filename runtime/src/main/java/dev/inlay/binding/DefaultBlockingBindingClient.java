@@ -1,6 +1,6 @@
 package dev.inlay.binding;
 
-import dev.inlay.time.BlockingCalls;
+import dev.inlay.internal.time.BlockingCalls;
 import java.util.Map;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;

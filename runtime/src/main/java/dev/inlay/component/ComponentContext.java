@@ -1,6 +1,7 @@
 package dev.inlay.component;
 
 import dev.inlay.codec.JsonCodec;
+import dev.inlay.internal.component.FactoryCatalog;
 import dev.inlay.time.TimeSource;
 
 /**

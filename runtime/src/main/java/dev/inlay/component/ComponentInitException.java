@@ -1,8 +1,9 @@
 package dev.inlay.component;
 
+import dev.inlay.annotation.InternalApi;
 import dev.inlay.error.CommonError;
-import dev.inlay.error.ErrorMessages;
 import dev.inlay.error.InlayException;
+import dev.inlay.internal.error.ErrorMessages;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -14,7 +15,8 @@ public final class ComponentInitException extends InlayException {
     private final transient ResourceSource source;
     private final @Nullable String address;
 
-    ComponentInitException(ComponentManifest component, @Nullable String address, String message, Throwable cause) {
+    @InternalApi
+public ComponentInitException(ComponentManifest component, @Nullable String address, String message, Throwable cause) {
         super(CommonError.INTERNAL, message, cause);
         this.displayName = component.displayName();
         this.source = component.source();

@@ -1,7 +1,12 @@
 package dev.inlay.component;
 
 import dev.inlay.annotation.InternalApi;
-import dev.inlay.time.Durations;
+import dev.inlay.internal.component.FactoryCatalog;
+import dev.inlay.internal.component.ManifestFields;
+import dev.inlay.internal.component.Resource;
+import dev.inlay.internal.component.ResourceKind;
+import dev.inlay.internal.component.ScalarText;
+import dev.inlay.internal.time.Durations;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -161,7 +166,8 @@ public record ComponentManifest(
     }
 
     /** Whether two manifests are equal except for their source. */
-    boolean isEquivalentTo(ComponentManifest other) {
+    @InternalApi
+public boolean isEquivalentTo(ComponentManifest other) {
         ComponentManifest here = new ComponentManifest(
                 other.name,
                 other.namespace,
@@ -187,7 +193,8 @@ public record ComponentManifest(
     }
 
     /** The path of a metadata field in the manifest or in the properties, for messages. */
-    String fieldPath(String field) {
+    @InternalApi
+public String fieldPath(String field) {
         return source.document() == 0 ? "metadata." + field : "spec.metadata[" + field + "]";
     }
 }

@@ -4,7 +4,7 @@ import dev.inlay.annotation.InternalApi;
 import dev.inlay.internal.encryption.AesKey;
 import dev.inlay.internal.encryption.Keyring;
 import dev.inlay.internal.text.BooleanText;
-import dev.inlay.time.Durations;
+import dev.inlay.internal.time.Durations;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -62,14 +62,16 @@ public final class ComponentMetadata {
     }
 
     /** The faults that {@link #of} would report. */
-    static List<FieldFault> faults(List<MetadataField> fields, Map<String, String> values) {
+    @InternalApi
+public static List<FieldFault> faults(List<MetadataField> fields, Map<String, String> values) {
         Map<String, String> checked = new TreeMap<>(String.CASE_INSENSITIVE_ORDER);
         checked.putAll(values);
         return check(fields, checked, new HashSet<>());
     }
 
     /** A fault in one field. */
-    record FieldFault(
+    @InternalApi
+public record FieldFault(
             String field, String problem, @Nullable String daprMessage) {}
 
     /** The names in {@code values} that are not fields, in their order. */
@@ -243,11 +245,13 @@ public final class ComponentMetadata {
     }
 
     /** Says whether the manifest has the template {@code {namespace}}. */
-    ComponentMetadata withNamespaced(boolean namespaced) {
+    @InternalApi
+public ComponentMetadata withNamespaced(boolean namespaced) {
         return new ComponentMetadata(values, secretNames, defaulted, namespaced, applicationKeys);
     }
 
-    ComponentMetadata withApplicationKeys(Keyring keys) {
+    @InternalApi
+public ComponentMetadata withApplicationKeys(Keyring keys) {
         return new ComponentMetadata(values, secretNames, defaulted, isNamespaced, keys);
     }
 

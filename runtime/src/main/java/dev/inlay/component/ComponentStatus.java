@@ -1,5 +1,6 @@
 package dev.inlay.component;
 
+import dev.inlay.annotation.InternalApi;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -18,7 +19,8 @@ public record ComponentStatus(
         @Nullable String problem) {
 
     /** Adds the problem of the component's new version, if that has failed. */
-    ComponentStatus withChangedManifest(@Nullable ComponentStatus changed) {
+    @InternalApi
+public ComponentStatus withChangedManifest(@Nullable ComponentStatus changed) {
         return changed == null || changed.state() != State.FAILED
                 ? this
                 : new ComponentStatus(

@@ -1,6 +1,9 @@
 package dev.inlay.component;
 
 import dev.inlay.annotation.InternalApi;
+import dev.inlay.internal.component.ManifestFields;
+import dev.inlay.internal.component.ScalarText;
+import dev.inlay.internal.component.SecretValue;
 
 /** An item of {@code spec.metadata}, or of a similar list: a name, and a value or a reference to one. */
 public sealed interface MetadataItem {

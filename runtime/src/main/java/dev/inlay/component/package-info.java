@@ -1,4 +1,4 @@
-/** Manifests, their validation, and the lifecycle of components. */
+/** What the authors of components implement and receive. */
 @NullMarked
 package dev.inlay.component;
 

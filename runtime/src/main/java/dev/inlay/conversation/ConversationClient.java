@@ -1,6 +1,6 @@
 package dev.inlay.conversation;
 
-import dev.inlay.conversation.internal.PlainAnswers;
+import dev.inlay.internal.conversation.PlainAnswers;
 import reactor.core.publisher.Mono;
 
 /**

@@ -1,5 +1,7 @@
 package dev.inlay.crypto;
 
+import dev.inlay.annotation.InternalApi;
+
 /** The authenticated cipher that encrypts the data of a message. Choose it with {@link EncryptOptions#withCipher}. */
 public enum DataCipher {
     /** AES-256 in Galois/Counter Mode, which is the default. */
@@ -21,7 +23,8 @@ public enum DataCipher {
     }
 
     /** The number in the header of a message. */
-    int id() {
+    @InternalApi
+public int id() {
         return id;
     }
 }

@@ -1,5 +1,7 @@
 package dev.inlay.crypto;
 
+import dev.inlay.annotation.InternalApi;
+
 /**
  * The key and the algorithms with which {@link CryptoClient} encrypts a message.
  *
@@ -64,27 +66,32 @@ public final class EncryptOptions {
         return new EncryptOptions(keyName, algorithm, cipher, "");
     }
 
-    static String checked(String keyName) {
+    @InternalApi
+public static String checked(String keyName) {
         if (keyName.isEmpty()) {
             throw new IllegalArgumentException("the key name is empty (expected: the name of a key of the provider)");
         }
         return keyName;
     }
 
-    String keyName() {
+    @InternalApi
+public String keyName() {
         return keyName;
     }
 
-    KeyWrapAlgorithm algorithm() {
+    @InternalApi
+public KeyWrapAlgorithm algorithm() {
         return algorithm;
     }
 
-    DataCipher cipher() {
+    @InternalApi
+public DataCipher cipher() {
         return cipher;
     }
 
     /** Empty for none. */
-    String storedKeyName() {
+    @InternalApi
+public String storedKeyName() {
         return storedKeyName;
     }
 }

@@ -1,5 +1,7 @@
 package dev.inlay.crypto;
 
+import dev.inlay.annotation.InternalApi;
+
 /**
  * The algorithm with which the provider's key wraps (encrypts) the random key of each message. It must suit the type of
  * the provider's key: {@link #A256KW} for a symmetric key, and {@link #RSA_OAEP_256} for an RSA key.
@@ -30,7 +32,8 @@ public enum KeyWrapAlgorithm {
     }
 
     /** The number in the header of a message. */
-    int id() {
+    @InternalApi
+public int id() {
         return id;
     }
 }

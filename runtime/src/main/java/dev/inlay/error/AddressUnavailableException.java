@@ -1,5 +1,7 @@
 package dev.inlay.error;
 
+import dev.inlay.internal.error.ErrorMessages;
+
 /**
  * Thrown at startup if one of Inlay's servers cannot listen on its address, usually because another process uses the port. The message
  * names the server, the address, the reason and the fix.

@@ -1,6 +1,6 @@
 package dev.inlay.error;
 
-import dev.inlay.error.internal.Rewording;
+import dev.inlay.internal.error.Rewording;
 import java.util.List;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;

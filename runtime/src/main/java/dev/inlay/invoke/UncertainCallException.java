@@ -1,5 +1,6 @@
 package dev.inlay.invoke;
 
+import dev.inlay.annotation.InternalApi;
 import dev.inlay.error.InlayException;
 
 /**
@@ -11,7 +12,8 @@ import dev.inlay.error.InlayException;
 public final class UncertainCallException extends InlayException {
 
     /** @param last the error of the last attempt, whose code and status are kept */
-    UncertainCallException(InlayException last, String message) {
+    @InternalApi
+public UncertainCallException(InlayException last, String message) {
         super(last.code(), last.httpStatus(), last.grpcStatus(), message, last);
     }
 }

@@ -1,6 +1,6 @@
 package dev.inlay.job;
 
-import dev.inlay.job.internal.run.ActiveRun;
+import dev.inlay.internal.job.run.ActiveRun;
 import java.time.Instant;
 import org.slf4j.event.Level;
 

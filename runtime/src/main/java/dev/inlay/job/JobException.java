@@ -1,14 +1,15 @@
 package dev.inlay.job;
 
+import dev.inlay.annotation.InternalApi;
 import dev.inlay.error.ErrorCode.GrpcStatus;
-import dev.inlay.error.ErrorMessages;
 import dev.inlay.error.InlayException;
 import dev.inlay.error.JobError;
+import dev.inlay.internal.error.ErrorMessages;
 import dev.inlay.internal.failure.CallerErrors;
 import dev.inlay.scheduler.JobSchedulerException;
 
 /** A failed call of the scheduler. The status depends on the reason only if a job was scheduled, as in Dapr. */
-final class JobException extends InlayException {
+public final class JobException extends InlayException {
 
     private static final long serialVersionUID = 1;
 
@@ -21,7 +22,8 @@ final class JobException extends InlayException {
         super(code, httpStatus, grpcStatus, text, cause);
     }
 
-    static JobException of(JobError code, JobSchedulerException cause) {
+    @InternalApi
+public static JobException of(JobError code, JobSchedulerException cause) {
         if (code != JobError.SCHEDULE) {
             return new JobException(code, code.httpStatus(), code.grpcStatus(), cause);
         }
@@ -34,14 +36,16 @@ final class JobException extends InlayException {
     }
 
     /** For an operation that Dapr has no text for. */
-    static InlayException of(JobError code, String attempt, JobSchedulerException cause) {
+    @InternalApi
+public static InlayException of(JobError code, String attempt, JobSchedulerException cause) {
         InlayException explained = CallerErrors.explain(of(code, cause), attempt);
         return new JobException(
                 code, explained.httpStatus(), explained.grpcStatus(), ErrorMessages.of(explained), cause);
     }
 
     /** Whether there is already a job with the same name. */
-    static boolean isDuplicate(Throwable error) {
+    @InternalApi
+public static boolean isDuplicate(Throwable error) {
         return error instanceof JobException job && job.grpcStatus() == GrpcStatus.ALREADY_EXISTS;
     }
 }

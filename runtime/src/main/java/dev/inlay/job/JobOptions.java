@@ -1,8 +1,8 @@
 package dev.inlay.job;
 
+import dev.inlay.internal.schedule.ScheduleSyntax;
+import dev.inlay.internal.time.Durations;
 import dev.inlay.scheduler.FailurePolicy;
-import dev.inlay.scheduler.internal.ScheduleSyntax;
-import dev.inlay.time.Durations;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.ZoneId;

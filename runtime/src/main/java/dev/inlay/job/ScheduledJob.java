@@ -1,5 +1,6 @@
 package dev.inlay.job;
 
+import dev.inlay.annotation.InternalApi;
 import dev.inlay.codec.JsonCodec;
 import dev.inlay.codec.TypeRef;
 import org.jspecify.annotations.Nullable;
@@ -13,7 +14,8 @@ public final class ScheduledJob {
     private final JsonCodec json;
 
     /** @param data as JSON; empty for none */
-    ScheduledJob(String name, JobOptions options, byte[] data, JsonCodec json) {
+    @InternalApi
+public ScheduledJob(String name, JobOptions options, byte[] data, JsonCodec json) {
         this.name = name;
         this.options = options;
         this.data = data;

@@ -1,7 +1,8 @@
 package dev.inlay.job;
 
-import dev.inlay.job.internal.control.TaskText;
-import dev.inlay.scheduler.TriggerTimes;
+import dev.inlay.annotation.InternalApi;
+import dev.inlay.internal.job.control.TaskText;
+import dev.inlay.internal.schedule.TriggerTimes;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.ZoneOffset;
@@ -121,7 +122,8 @@ public final class TaskOptions {
                 Objects.requireNonNull(concurrencyKey, "the concurrency key of a task is null"));
     }
 
-    JobOptions schedule() {
+    @InternalApi
+public JobOptions schedule() {
         return schedule;
     }
 

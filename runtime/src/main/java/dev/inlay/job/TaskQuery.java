@@ -1,5 +1,6 @@
 package dev.inlay.job;
 
+import dev.inlay.annotation.InternalApi;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
@@ -125,27 +126,33 @@ public final class TaskQuery {
         return value;
     }
 
-    @Nullable TaskState state() {
+    @InternalApi
+public @Nullable TaskState state() {
         return state;
     }
 
-    String method() {
+    @InternalApi
+public String method() {
         return method;
     }
 
-    String text() {
+    @InternalApi
+public String text() {
         return text;
     }
 
-    int limit() {
+    @InternalApi
+public int limit() {
         return limit;
     }
 
-    String pageToken() {
+    @InternalApi
+public String pageToken() {
         return pageToken;
     }
 
-    boolean hasArguments() {
+    @InternalApi
+public boolean hasArguments() {
         return withArguments;
     }
 

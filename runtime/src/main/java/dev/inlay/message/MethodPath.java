@@ -1,5 +1,7 @@
 package dev.inlay.message;
 
+import dev.inlay.annotation.InternalApi;
+import dev.inlay.internal.message.PercentEncoding;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayDeque;
 import java.util.Arrays;
@@ -247,7 +249,8 @@ public record MethodPath(String decoded, String encoded) {
         return encode(withoutLeadingSlashes(path), true);
     }
 
-    static String encode(String path, boolean keepEncoded) {
+    @InternalApi
+public static String encode(String path, boolean keepEncoded) {
         if (isPlain(path)) {
             return path;
         }

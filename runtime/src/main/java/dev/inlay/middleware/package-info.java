@@ -1,4 +1,4 @@
-/** The filter pipelines before the HTTP API and before the application. */
+/** The extension point for HTTP middleware. */
 @NullMarked
 package dev.inlay.middleware;
 

@@ -1,6 +1,4 @@
-/**
- * Finds and calls other instances, and receives their calls.
- */
+/** The extension point for name resolution, and the failure of a call to another instance. */
 @NullMarked
 package dev.inlay.peer;
 

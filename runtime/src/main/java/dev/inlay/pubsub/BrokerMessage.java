@@ -1,6 +1,7 @@
 package dev.inlay.pubsub;
 
-import dev.inlay.time.Durations;
+import dev.inlay.internal.pubsub.EventEnvelope;
+import dev.inlay.internal.time.Durations;
 import java.time.Duration;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;

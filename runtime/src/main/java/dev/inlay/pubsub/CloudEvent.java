@@ -2,6 +2,7 @@ package dev.inlay.pubsub;
 
 import com.fasterxml.jackson.annotation.JsonAnySetter;
 import dev.inlay.codec.JsonCodec;
+import dev.inlay.internal.pubsub.EventEnvelope;
 import java.time.Instant;
 import java.util.Collections;
 import java.util.LinkedHashMap;

@@ -1,6 +1,6 @@
 package dev.inlay.pubsub;
 
-import dev.inlay.time.BlockingCalls;
+import dev.inlay.internal.time.BlockingCalls;
 import java.sql.Connection;
 import org.jspecify.annotations.Nullable;
 

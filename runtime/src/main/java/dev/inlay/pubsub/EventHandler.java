@@ -1,5 +1,6 @@
 package dev.inlay.pubsub;
 
+import dev.inlay.internal.pubsub.AppReceiver;
 import dev.inlay.message.MessageHeaders;
 import java.lang.reflect.Type;
 import java.util.List;

@@ -3,7 +3,7 @@ package dev.inlay.resiliency;
 import dev.inlay.error.CommonError;
 import dev.inlay.error.ErrorCode;
 import dev.inlay.error.InlayException;
-import dev.inlay.time.Durations;
+import dev.inlay.internal.time.Durations;
 import java.time.Duration;
 
 /** An operation exceeded the timeout of its policy. */

@@ -1,5 +1,7 @@
 package dev.inlay.resiliency;
 
+import dev.inlay.annotation.InternalApi;
+
 /** A status code for retry policies ({@code matching.httpStatusCodes}, {@code matching.gRPCStatusCodes}). */
 public record StatusCode(Protocol protocol, int code) {
 
@@ -18,7 +20,8 @@ public record StatusCode(Protocol protocol, int code) {
     }
 
     /** Whether the target works, and has refused this one request. */
-    boolean isMistakeOfCaller() {
+    @InternalApi
+public boolean isMistakeOfCaller() {
         return switch (protocol) {
             // The two exceptions say that the target is slow or overloaded.
             case HTTP -> code >= 400 && code < 500 && code != 408 && code != 429;

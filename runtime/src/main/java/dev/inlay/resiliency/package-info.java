@@ -1,6 +1,4 @@
-/**
- * Timeouts, retries and circuit breakers, configured by Resiliency manifests.
- */
+/** The failures that the policies of a Resiliency manifest cause. */
 @NullMarked
 package dev.inlay.resiliency;
 

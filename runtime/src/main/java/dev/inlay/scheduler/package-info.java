@@ -1,6 +1,4 @@
-/**
- * Jobs and actor reminders: when they are due, and the scheduler that keeps and triggers them.
- */
+/** How the failures of jobs and reminders are handled and reported. */
 @NullMarked
 package dev.inlay.scheduler;
 

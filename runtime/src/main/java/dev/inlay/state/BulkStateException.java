@@ -1,9 +1,10 @@
 package dev.inlay.state;
 
+import dev.inlay.annotation.InternalApi;
 import dev.inlay.error.ErrorCode;
 import dev.inlay.error.InlayException;
 import dev.inlay.error.StateError;
-import dev.inlay.error.internal.Rewording;
+import dev.inlay.internal.error.Rewording;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;
@@ -39,7 +40,8 @@ public final class BulkStateException extends StateStoreException {
     }
 
     /** The failures of a bulk request by key; at least one. */
-    BulkStateException(ErrorCode code, Map<String, Throwable> failures) {
+    @InternalApi
+public BulkStateException(ErrorCode code, Map<String, Throwable> failures) {
         this(code, etagFailure(failures.values()), failures);
     }
 
@@ -62,7 +64,8 @@ public final class BulkStateException extends StateStoreException {
     }
 
     /** The same exception with other failures for its keys. Its message quotes those, and its wire message stays. */
-    InlayException mapFailures(BiFunction<String, Throwable, Throwable> mapper) {
+    @InternalApi
+public InlayException mapFailures(BiFunction<String, Throwable, Throwable> mapper) {
         Map<String, Throwable> mapped = new LinkedHashMap<>(failures);
         mapped.replaceAll(mapper);
         return Rewording.copy(new BulkStateException(code(), mapped), describe(mapped), wireMessage());

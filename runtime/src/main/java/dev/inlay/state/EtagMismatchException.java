@@ -1,5 +1,6 @@
 package dev.inlay.state;
 
+import dev.inlay.annotation.InternalApi;
 import dev.inlay.error.ErrorCode;
 import dev.inlay.error.StateError;
 import org.jspecify.annotations.Nullable;
@@ -28,7 +29,8 @@ public final class EtagMismatchException extends StateStoreException {
     }
 
     /** The same failure with the message of an operation. */
-    EtagMismatchException(ErrorCode code, String message, EtagMismatchException cause) {
+    @InternalApi
+public EtagMismatchException(ErrorCode code, String message, EtagMismatchException cause) {
         super(code, 409, ErrorCode.GrpcStatus.ABORTED, message, cause);
     }
 }

@@ -1,5 +1,6 @@
 package dev.inlay.state;
 
+import dev.inlay.annotation.InternalApi;
 import dev.inlay.error.ErrorCode;
 import dev.inlay.error.StateError;
 import org.jspecify.annotations.Nullable;
@@ -28,7 +29,8 @@ public final class InvalidEtagException extends StateStoreException {
     }
 
     /** The same failure with the message of an operation. */
-    InvalidEtagException(ErrorCode code, String message, InvalidEtagException cause) {
+    @InternalApi
+public InvalidEtagException(ErrorCode code, String message, InvalidEtagException cause) {
         super(code, 400, ErrorCode.GrpcStatus.INVALID_ARGUMENT, message, cause);
     }
 }

@@ -1,5 +1,6 @@
 package dev.inlay.state;
 
+import dev.inlay.annotation.InternalApi;
 import dev.inlay.error.ErrorCode;
 import dev.inlay.error.ErrorDetail;
 import dev.inlay.error.InlayException;
@@ -29,11 +30,13 @@ public class StateStoreException extends InlayException {
     }
 
     /** An exception with error details. */
-    StateStoreException(ErrorCode code, String message, @Nullable Throwable cause, List<ErrorDetail> details) {
+    @InternalApi
+public StateStoreException(ErrorCode code, String message, @Nullable Throwable cause, List<ErrorDetail> details) {
         super(code, message, cause, details);
     }
 
-    static StateStoreException notTransactional(String store) {
+    @InternalApi
+public static StateStoreException notTransactional(String store) {
         return new StateStoreException(
                 StateError.STORE_NOT_TRANSACTIONAL,
                 StateError.STORE_NOT_TRANSACTIONAL.text(store),
@@ -66,7 +69,8 @@ public class StateStoreException extends InlayException {
     }
 
     /** Whether the error explains itself completely, so that nothing is to be added on its way to the caller. */
-    boolean isComplete() {
+    @InternalApi
+public boolean isComplete() {
         return !details().isEmpty();
     }
 
@@ -79,7 +83,8 @@ public class StateStoreException extends InlayException {
      * @param message the detail message
      * @param cause the underlying exception, or {@code null}
      */
-    protected StateStoreException(
+    @InternalApi
+public StateStoreException(
             ErrorCode code,
             int httpStatus,
             ErrorCode.GrpcStatus grpcStatus,

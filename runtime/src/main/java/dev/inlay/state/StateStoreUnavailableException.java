@@ -1,5 +1,6 @@
 package dev.inlay.state;
 
+import dev.inlay.annotation.InternalApi;
 import dev.inlay.error.ErrorCode;
 import org.jspecify.annotations.Nullable;
 
@@ -45,7 +46,8 @@ public final class StateStoreUnavailableException extends StateStoreException {
     }
 
     /** Whether the request has certainly changed nothing. */
-    boolean isWithoutEffect() {
+    @InternalApi
+public boolean isWithoutEffect() {
         return withoutEffect;
     }
 

@@ -1,5 +1,6 @@
 package dev.inlay.state;
 
+import dev.inlay.annotation.InternalApi;
 import java.time.Duration;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
@@ -35,7 +36,8 @@ public record StoreSet(
         this(key, value, null, Concurrency.UNSPECIFIED, Consistency.UNSPECIFIED, null, Map.of());
     }
 
-    StoreSet withValue(StateValue other) {
+    @InternalApi
+public StoreSet withValue(StateValue other) {
         return new StoreSet(key, other, etag, concurrency, consistency, ttl, metadata);
     }
 }

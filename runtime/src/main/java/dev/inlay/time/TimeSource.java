@@ -1,8 +1,8 @@
 package dev.inlay.time;
 
 import dev.inlay.annotation.InternalApi;
-import dev.inlay.time.internal.ControlledScheduler;
-import dev.inlay.time.internal.DetachedScheduler;
+import dev.inlay.internal.time.ControlledScheduler;
+import dev.inlay.internal.time.DetachedScheduler;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;

@@ -1,6 +1,6 @@
 package dev.inlay.workflow;
 
-import dev.inlay.workflow.internal.typed.activity.Attempt;
+import dev.inlay.internal.workflow.typed.activity.Attempt;
 import java.time.Duration;
 import org.jspecify.annotations.Nullable;
 

@@ -1,6 +1,6 @@
 package dev.inlay.workflow;
 
-import dev.inlay.time.Durations;
+import dev.inlay.internal.time.Durations;
 import java.time.Duration;
 import org.jspecify.annotations.Nullable;
 

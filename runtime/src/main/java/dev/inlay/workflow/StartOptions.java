@@ -1,6 +1,6 @@
 package dev.inlay.workflow;
 
-import dev.inlay.workflow.internal.core.QueueRoute;
+import dev.inlay.internal.workflow.core.QueueRoute;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.HashMap;

@@ -1,6 +1,6 @@
 package dev.inlay.workflow;
 
-import dev.inlay.workflow.internal.typed.Failures;
+import dev.inlay.internal.workflow.typed.Failures;
 import org.jspecify.annotations.Nullable;
 
 /**

@@ -2,6 +2,7 @@ package dev.inlay.actor;
 
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.inlay.internal.actor.ActorSimulation;
 import java.util.Random;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;

@@ -3,6 +3,8 @@ package dev.inlay.component;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
+import dev.inlay.internal.component.Resource;
+import dev.inlay.internal.component.ResourceKind;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.inlay.codec.TypeRef;
+import dev.inlay.internal.state.StateFixture;
 import java.io.IOException;
 import java.util.List;
 import java.util.Map;

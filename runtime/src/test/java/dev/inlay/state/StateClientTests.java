@@ -5,6 +5,8 @@ import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
 import dev.inlay.codec.TypeRef;
 import dev.inlay.error.StateError;
+import dev.inlay.internal.state.ScriptedStore;
+import dev.inlay.internal.state.StateFixture;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.List;

@@ -1,6 +1,6 @@
 package dev.inlay.sidecar;
 
-import dev.inlay.operator.ControlPlaneOptions;
+import dev.inlay.internal.network.operator.ControlPlaneOptions;
 import dev.inlay.process.flag.ParsedFlags;
 import dev.inlay.process.user.ContainerUser;
 import java.util.List;

@@ -1,7 +1,7 @@
 package dev.inlay.sidecar;
 
-import dev.inlay.operator.ControlPlane;
-import dev.inlay.operator.ControlPlaneOptions;
+import dev.inlay.internal.network.operator.ControlPlaneClient;
+import dev.inlay.internal.network.operator.ControlPlaneOptions;
 import dev.inlay.process.flag.InvalidFlagException;
 import dev.inlay.process.flag.ParsedFlags;
 import dev.inlay.process.log.JavaLogging;
@@ -121,7 +121,7 @@ public final class Daprd {
 
     private int runSidecar(SidecarOptions options) {
         TimeSource time = TimeSource.system();
-        ControlPlane controlPlane = controlPlane(options, time);
+        ControlPlaneClient controlPlane = controlPlane(options, time);
         Lifecycle lifecycle = new Lifecycle(
                 control -> new SidecarRun(options, environment, control, controlPlane, time),
                 options.shutdown(),
@@ -135,12 +135,12 @@ public final class Daprd {
         return exitCode;
     }
 
-    private @Nullable ControlPlane controlPlane(SidecarOptions options, TimeSource time) {
+    private @Nullable ControlPlaneClient controlPlane(SidecarOptions options, TimeSource time) {
         ControlPlaneOptions controlPlane = options.controlPlane();
         try {
             return controlPlane == null
                     ? null
-                    : new ControlPlane(controlPlane, options.runtime().app(), environment, time);
+                    : new ControlPlaneClient(controlPlane, options.runtime().app(), environment, time);
         } catch (IllegalArgumentException e) {
             throw new InvalidOptionException("failed to decode trust anchors: " + e.getMessage());
         }

@@ -2,9 +2,9 @@ package dev.inlay.sidecar;
 
 import dev.inlay.component.Fault;
 import dev.inlay.component.InvalidManifestException;
-import dev.inlay.component.reload.ReloadListener;
-import dev.inlay.component.reload.ResourceChange;
-import dev.inlay.health.Readiness;
+import dev.inlay.internal.component.reload.ReloadListener;
+import dev.inlay.internal.component.reload.ResourceChange;
+import dev.inlay.internal.health.Readiness;
 import dev.inlay.time.TimeSource;
 import java.util.List;
 import java.util.function.UnaryOperator;

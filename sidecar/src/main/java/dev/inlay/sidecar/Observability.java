@@ -1,12 +1,12 @@
 package dev.inlay.sidecar;
 
-import dev.inlay.api.ApiConfiguration;
 import dev.inlay.component.AppIdentity;
+import dev.inlay.internal.endpoint.ApiConfiguration;
+import dev.inlay.internal.network.metrics.DaprMetrics;
+import dev.inlay.internal.network.metrics.MetricsServer;
+import dev.inlay.internal.telemetry.Telemetry;
 import dev.inlay.message.MessageFilter;
-import dev.inlay.metrics.DaprMetrics;
-import dev.inlay.metrics.MetricsServer;
 import dev.inlay.sidecar.tracing.Tracing;
-import dev.inlay.telemetry.Telemetry;
 import dev.inlay.time.TimeSource;
 import java.math.BigDecimal;
 import java.net.InetSocketAddress;

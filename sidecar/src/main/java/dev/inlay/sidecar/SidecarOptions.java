@@ -1,11 +1,11 @@
 package dev.inlay.sidecar;
 
 import dev.inlay.RuntimeOptions;
-import dev.inlay.api.ApiOptions;
-import dev.inlay.app.AppOptions;
-import dev.inlay.app.InitEndpoint;
-import dev.inlay.operator.ControlPlaneOptions;
-import dev.inlay.peer.ServiceAddresses;
+import dev.inlay.internal.app.AppOptions;
+import dev.inlay.internal.app.InitEndpoint;
+import dev.inlay.internal.network.api.ApiOptions;
+import dev.inlay.internal.network.operator.ControlPlaneOptions;
+import dev.inlay.internal.peer.ServiceAddresses;
 import dev.inlay.sidecar.life.ShutdownLimits;
 import java.time.Duration;
 import java.util.Set;

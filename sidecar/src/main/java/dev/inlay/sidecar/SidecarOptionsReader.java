@@ -1,14 +1,14 @@
 package dev.inlay.sidecar;
 
 import dev.inlay.RuntimeOptions;
-import dev.inlay.api.ApiOptions;
-import dev.inlay.app.AppOptions;
-import dev.inlay.app.AppOptions.HealthCheck;
-import dev.inlay.app.AppOptions.Protocol;
-import dev.inlay.app.InitEndpoint;
 import dev.inlay.component.AppIdentity;
-import dev.inlay.operator.ControlPlaneOptions;
-import dev.inlay.peer.ServiceAddresses;
+import dev.inlay.internal.app.AppOptions;
+import dev.inlay.internal.app.AppOptions.HealthCheck;
+import dev.inlay.internal.app.AppOptions.Protocol;
+import dev.inlay.internal.app.InitEndpoint;
+import dev.inlay.internal.network.api.ApiOptions;
+import dev.inlay.internal.network.operator.ControlPlaneOptions;
+import dev.inlay.internal.peer.ServiceAddresses;
 import dev.inlay.process.flag.ParsedFlags;
 import dev.inlay.sidecar.life.ShutdownLimits;
 import java.io.UncheckedIOException;

@@ -1,16 +1,16 @@
 package dev.inlay.sidecar;
 
-import dev.inlay.api.Shutdown;
-import dev.inlay.app.AppConnection;
-import dev.inlay.app.AppHealth;
-import dev.inlay.app.AppOptions;
 import dev.inlay.component.ComponentStatus;
-import dev.inlay.component.reload.ReloadListener;
-import dev.inlay.component.reload.ResourceChange;
-import dev.inlay.health.Readiness;
-import dev.inlay.health.ReadinessLogger;
-import dev.inlay.operator.ControlPlane;
-import dev.inlay.operator.ControlPlaneSettings;
+import dev.inlay.internal.app.AppHealth;
+import dev.inlay.internal.app.AppOptions;
+import dev.inlay.internal.component.reload.ReloadListener;
+import dev.inlay.internal.component.reload.ResourceChange;
+import dev.inlay.internal.endpoint.Shutdown;
+import dev.inlay.internal.health.Readiness;
+import dev.inlay.internal.health.ReadinessLogger;
+import dev.inlay.internal.network.app.AppConnection;
+import dev.inlay.internal.network.operator.ControlPlaneClient;
+import dev.inlay.internal.network.operator.ControlPlaneSettings;
 import dev.inlay.sidecar.life.Run;
 import dev.inlay.sidecar.life.RunControl;
 import dev.inlay.time.TimeSource;
@@ -44,7 +44,7 @@ final class SidecarRun implements Run {
     private final SidecarOptions options;
     private final UnaryOperator<@Nullable String> environment;
     private final RunControl control;
-    private final @Nullable ControlPlane controlPlane;
+    private final @Nullable ControlPlaneClient controlPlane;
     private final TimeSource time;
     private final long startTime;
     private final Readiness readiness = new Readiness();
@@ -91,7 +91,7 @@ final class SidecarRun implements Run {
             SidecarOptions options,
             UnaryOperator<@Nullable String> environment,
             RunControl control,
-            @Nullable ControlPlane controlPlane,
+            @Nullable ControlPlaneClient controlPlane,
             TimeSource time) {
         this.controlPlane = controlPlane;
         this.options = options;

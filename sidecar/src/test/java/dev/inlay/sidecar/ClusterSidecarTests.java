@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
-import dev.inlay.identity.IdentityUnavailableException;
-import dev.inlay.operator.ControlPlane;
+import dev.inlay.internal.network.identity.IdentityUnavailableException;
+import dev.inlay.internal.network.operator.ControlPlaneClient;
 import dev.inlay.process.flag.InvalidFlagException;
 import dev.inlay.process.flag.ParsedFlags;
 import dev.inlay.sidecar.flag.DaprdFlags;
@@ -42,7 +42,7 @@ class ClusterSidecarTests {
     private final FakeControlPlane cluster = FakeControlPlane.start();
     private final List<String> asked = new CopyOnWriteArrayList<>();
     private final List<SidecarRun> runs = new ArrayList<>();
-    private final List<ControlPlane> controlPlanes = new ArrayList<>();
+    private final List<ControlPlaneClient> controlPlanes = new ArrayList<>();
     private final DisposableServer application = HttpServer.create()
             .host("127.0.0.1")
             .port(0)
@@ -67,7 +67,7 @@ class ClusterSidecarTests {
     @AfterEach
     void stop() {
         runs.forEach(run -> run.stop().block(LIMIT));
-        controlPlanes.forEach(ControlPlane::close);
+        controlPlanes.forEach(ControlPlaneClient::close);
         application.disposeNow(LIMIT);
         cluster.close();
     }
@@ -108,7 +108,7 @@ class ClusterSidecarTests {
         try {
             ParsedFlags flags = DaprdFlags.parse(arguments);
             SidecarOptions options = new SidecarOptionsReader(flags, MessageSizes.of(flags), environment::get).read();
-            ControlPlane controlPlane = new ControlPlane(
+            ControlPlaneClient controlPlane = new ControlPlaneClient(
                     Objects.requireNonNull(options.controlPlane()),
                     options.runtime().app(),
                     environment::get,
@@ -205,7 +205,7 @@ class ClusterSidecarTests {
 
     /** The control plane of a process lasts longer than one run. */
     private SidecarRun sidecarOfTheSameProcess() {
-        ControlPlane lasting = controlPlanes.get(0);
+        ControlPlaneClient lasting = controlPlanes.get(0);
         Map<String, String> environment = new HashMap<>(cluster.environment());
         try {
             ParsedFlags flags = DaprdFlags.parse(List.of(

@@ -5,11 +5,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.inlay.codec.JsonCodec;
 import dev.inlay.component.AppIdentity;
+import dev.inlay.internal.network.peer.PeerCredentials;
+import dev.inlay.internal.network.peer.PeerTransport;
+import dev.inlay.internal.network.peer.RemoteActors;
+import dev.inlay.internal.peer.ActorReminder;
 import dev.inlay.message.InvokeRequest;
-import dev.inlay.peer.ActorReminder;
-import dev.inlay.peer.PeerCredentials;
-import dev.inlay.peer.PeerTransport;
-import dev.inlay.peer.RemoteActors;
 import dev.inlay.time.TimeSource;
 import io.dapr.v1.DaprActorsProtos.InvokeActorRequest;
 import io.dapr.v1.DaprActorsProtos.RegisterActorReminderRequest;

@@ -3,10 +3,10 @@ package dev.inlay.sidecar;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
-import dev.inlay.app.AppOptions.HealthCheck;
-import dev.inlay.app.AppOptions.Protocol;
 import dev.inlay.component.AppIdentity;
-import dev.inlay.operator.ControlPlaneOptions;
+import dev.inlay.internal.app.AppOptions.HealthCheck;
+import dev.inlay.internal.app.AppOptions.Protocol;
+import dev.inlay.internal.network.operator.ControlPlaneOptions;
 import dev.inlay.process.flag.InvalidFlagException;
 import dev.inlay.process.flag.ParsedFlags;
 import dev.inlay.sidecar.flag.DaprdFlags;

@@ -1,22 +1,22 @@
 package dev.inlay.job;
 
-import dev.inlay.network.GrpcNetwork;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 import static org.awaitility.Awaitility.await;
 
 import dev.inlay.component.AppIdentity;
-import dev.inlay.health.Readiness;
-import dev.inlay.peer.ServiceAddresses;
-import dev.inlay.scheduler.DueJob;
+import dev.inlay.internal.health.Readiness;
+import dev.inlay.internal.network.GrpcNetwork;
+import dev.inlay.internal.peer.ServiceAddresses;
+import dev.inlay.internal.schedule.DueJob;
+import dev.inlay.internal.schedule.JobData;
+import dev.inlay.internal.schedule.JobKey;
+import dev.inlay.internal.schedule.JobScheduler;
+import dev.inlay.internal.schedule.JobSpec;
+import dev.inlay.internal.schedule.JobTarget;
 import dev.inlay.scheduler.FailurePolicy;
-import dev.inlay.scheduler.Job;
-import dev.inlay.scheduler.JobData;
-import dev.inlay.scheduler.JobKey;
-import dev.inlay.scheduler.JobScheduler;
 import dev.inlay.scheduler.JobSchedulerException;
 import dev.inlay.scheduler.JobSchedulerException.Reason;
-import dev.inlay.scheduler.JobTarget;
 import dev.inlay.testkit.controlplane.FakeScheduler;
 import dev.inlay.testkit.controlplane.FakeScheduler.Result;
 import dev.inlay.time.TimeSource;
@@ -63,8 +63,8 @@ class RemoteJobSchedulerTests {
         loops.disposeLater(Duration.ZERO, Duration.ofSeconds(2)).block(LIMIT);
     }
 
-    private static Job job(JobTarget target, String name) {
-        return new Job(
+    private static JobSpec job(JobTarget target, String name) {
+        return new JobSpec(
                 new JobKey(target, name),
                 "@every 5s",
                 "1h",
@@ -85,8 +85,8 @@ class RemoteJobSchedulerTests {
 
     @Test
     void jobsAndRemindersAreStoredUnderDaprsKeysWithAllTheirFields() {
-        Job job = job(JobTarget.APPLICATION, "invoice");
-        Job reminder = job(CART, "expire");
+        JobSpec job = job(JobTarget.APPLICATION, "invoice");
+        JobSpec reminder = job(CART, "expire");
         client.schedule(job, false).block(LIMIT);
         client.schedule(reminder, true).block(LIMIT);
 
@@ -215,7 +215,7 @@ class RemoteJobSchedulerTests {
         client.startJobs(job -> Mono.empty());
         awaitStreams(server, STREAMS);
         server.close();
-        CompletableFuture<Job> call =
+        CompletableFuture<JobSpec> call =
                 client.get(new JobKey(JobTarget.APPLICATION, "job")).toFuture();
         server.start();
 

@@ -1,6 +1,6 @@
 package dev.inlay.cli.kubernetes;
 
-import dev.inlay.identity.Pem;
+import dev.inlay.internal.identity.Pem;
 import java.security.GeneralSecurityException;
 import java.security.PrivateKey;
 import java.security.cert.CertPathValidator;

@@ -1,8 +1,8 @@
 package dev.inlay.cli.kubernetes;
 
 import dev.inlay.cli.terminal.FileErrors;
-import dev.inlay.identity.Pem;
 import dev.inlay.internal.file.TextFiles;
+import dev.inlay.internal.identity.Pem;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;

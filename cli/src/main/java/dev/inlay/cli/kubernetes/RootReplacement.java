@@ -1,6 +1,6 @@
 package dev.inlay.cli.kubernetes;
 
-import dev.inlay.identity.Pem;
+import dev.inlay.internal.identity.Pem;
 import io.fabric8.kubernetes.api.model.ConfigMap;
 import io.fabric8.kubernetes.api.model.Secret;
 import io.fabric8.kubernetes.client.KubernetesClientException;

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.marcnuri.helm.Helm;
 import com.marcnuri.helm.TemplateCommand;
 import dev.inlay.cli.CommandLineCase;
-import dev.inlay.identity.Pem;
+import dev.inlay.internal.identity.Pem;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.Base64;

@@ -3,7 +3,7 @@ package dev.inlay.cli.kubernetes;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.inlay.cli.CommandLineCase;
-import dev.inlay.identity.Pem;
+import dev.inlay.internal.identity.Pem;
 import io.fabric8.kubernetes.api.model.ConfigMapBuilder;
 import io.fabric8.kubernetes.api.model.Secret;
 import io.fabric8.kubernetes.api.model.SecretBuilder;

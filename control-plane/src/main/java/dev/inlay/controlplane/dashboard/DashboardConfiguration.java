@@ -17,10 +17,10 @@ import dev.inlay.controlplane.flag.CommandLine;
 import dev.inlay.controlplane.flag.Role;
 import dev.inlay.controlplane.kubernetes.KubernetesClients;
 import dev.inlay.controlplane.process.EnvironmentVariables;
-import dev.inlay.controlplane.process.HttpEndpoint;
-import dev.inlay.controlplane.process.LifecyclePhases;
+import dev.inlay.controlplane.process.PlainHttpServer;
 import dev.inlay.controlplane.process.ProcessExit;
-import dev.inlay.controlplane.process.StartupException;
+import dev.inlay.controlplane.process.ProcessPhases;
+import dev.inlay.controlplane.process.RoleStartException;
 import dev.inlay.dashboard.internal.instance.Fleet;
 import dev.inlay.dashboard.internal.instance.RuntimeApi;
 import dev.inlay.dashboard.internal.instance.RuntimeTransport;
@@ -163,7 +163,7 @@ class DashboardConfiguration {
                     new HttpTransport(loops, time, ""),
                     new Actuator(actuator, name -> environment.getOrDefault(name, "")));
         } catch (IllegalArgumentException e) {
-            throw new StartupException(Role.DASHBOARD.scope(), String.valueOf(e.getMessage()), e);
+            throw new RoleStartException(Role.DASHBOARD.scope(), String.valueOf(e.getMessage()), e);
         }
     }
 
@@ -193,19 +193,19 @@ class DashboardConfiguration {
     }
 
     @Bean
-    HttpEndpoint spanServer(CommandLine line, Platform platform, TraceStore traces, LoopResources loops) {
+    PlainHttpServer spanServer(CommandLine line, Platform platform, TraceStore traces, LoopResources loops) {
         SpanReceiver receiver = new SpanReceiver(traces, platform::namespaceOf);
-        return new HttpEndpoint(
+        return new PlainHttpServer(
                 Role.DASHBOARD.scope(),
                 "spans for the dashboard",
                 address(line, line.flags(Role.DASHBOARD).number("zipkin-port")),
-                LifecyclePhases.ROLES,
+                ProcessPhases.ROLES,
                 receiver::addTo,
                 loops);
     }
 
     @Bean
-    HttpEndpoint pageServer(
+    PlainHttpServer pageServer(
             CommandLine line,
             Platform platform,
             Fleet fleet,
@@ -213,11 +213,11 @@ class DashboardConfiguration {
             TraceStore traces,
             LoopResources loops,
             TimeSource time) {
-        return new HttpEndpoint(
+        return new PlainHttpServer(
                 Role.DASHBOARD.scope(),
                 "the dashboard",
                 address(line, line.port(Role.DASHBOARD)),
-                LifecyclePhases.ROLES,
+                ProcessPhases.ROLES,
                 new PageServer(Dashboard.routes(fleet, api, traces, time), platform.access())::addTo,
                 loops);
     }

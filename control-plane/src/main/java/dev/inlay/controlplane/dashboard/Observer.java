@@ -1,7 +1,7 @@
 package dev.inlay.controlplane.dashboard;
 
 import dev.inlay.controlplane.dashboard.viewer.Platform;
-import dev.inlay.controlplane.process.LifecyclePhases;
+import dev.inlay.controlplane.process.ProcessPhases;
 import dev.inlay.dashboard.internal.instance.Fleet;
 import dev.inlay.time.TimeSource;
 import java.time.Duration;
@@ -73,6 +73,6 @@ final class Observer implements SmartLifecycle {
 
     @Override
     public int getPhase() {
-        return LifecyclePhases.ROLES;
+        return ProcessPhases.ROLES;
     }
 }

@@ -1,7 +1,7 @@
 package dev.inlay.controlplane.dashboard;
 
 import dev.inlay.controlplane.dashboard.instance.LocalRuns;
-import dev.inlay.controlplane.process.LifecyclePhases;
+import dev.inlay.controlplane.process.ProcessPhases;
 import dev.inlay.time.TimeSource;
 import java.io.IOException;
 import java.nio.channels.FileChannel;
@@ -119,6 +119,6 @@ final class SharedProcess implements SmartLifecycle {
 
     @Override
     public int getPhase() {
-        return LifecyclePhases.ROLES;
+        return ProcessPhases.ROLES;
     }
 }

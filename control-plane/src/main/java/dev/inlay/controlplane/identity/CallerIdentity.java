@@ -1,7 +1,7 @@
 package dev.inlay.controlplane.identity;
 
-import dev.inlay.identity.PeerIdentity;
-import dev.inlay.identity.SpiffeId;
+import dev.inlay.internal.identity.SpiffeId;
+import dev.inlay.internal.network.identity.PeerIdentity;
 import io.grpc.Context;
 import io.grpc.Contexts;
 import io.grpc.Metadata;

@@ -1,6 +1,6 @@
 package dev.inlay.controlplane.identity;
 
-import dev.inlay.identity.WorkloadIdentity;
+import dev.inlay.internal.network.identity.WorkloadIdentity;
 
 /**
  * The sentry of the same process. It issues the certificates of the other roles directly: the pod's service account

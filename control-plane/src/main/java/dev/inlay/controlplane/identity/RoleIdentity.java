@@ -2,19 +2,19 @@ package dev.inlay.controlplane.identity;
 
 import dev.inlay.controlplane.kubernetes.KubernetesClients;
 import dev.inlay.controlplane.process.EnvironmentVariables;
-import dev.inlay.controlplane.process.LifecyclePhases;
 import dev.inlay.controlplane.process.ProcessExit;
-import dev.inlay.controlplane.process.Readiness;
-import dev.inlay.controlplane.process.StartupException;
-import dev.inlay.identity.IdentityRequest;
-import dev.inlay.identity.IdentityUnavailableException;
-import dev.inlay.identity.KeyPairs;
-import dev.inlay.identity.RenewingIdentity;
-import dev.inlay.identity.SentryClient;
-import dev.inlay.identity.SentryTokens;
-import dev.inlay.identity.Svid;
-import dev.inlay.identity.TrustAnchors;
-import dev.inlay.identity.WorkloadIdentity;
+import dev.inlay.controlplane.process.ProcessPhases;
+import dev.inlay.controlplane.process.ProcessReadiness;
+import dev.inlay.controlplane.process.RoleStartException;
+import dev.inlay.internal.identity.Svid;
+import dev.inlay.internal.network.identity.IdentityRequest;
+import dev.inlay.internal.network.identity.IdentityUnavailableException;
+import dev.inlay.internal.network.identity.KeyPairs;
+import dev.inlay.internal.network.identity.RenewingIdentity;
+import dev.inlay.internal.network.identity.SentryClient;
+import dev.inlay.internal.network.identity.SentryTokens;
+import dev.inlay.internal.network.identity.TrustAnchors;
+import dev.inlay.internal.network.identity.WorkloadIdentity;
 import dev.inlay.time.TimeSource;
 import java.time.Duration;
 import java.util.List;
@@ -41,7 +41,7 @@ public final class RoleIdentity implements WorkloadIdentity, SmartLifecycle {
     private final String scope;
     private final Mono<? extends WorkloadIdentity> source;
     private final KeyPairs keys;
-    private final Readiness.Condition ready;
+    private final ProcessReadiness.Condition ready;
     private final ProcessExit exit;
     private final EnvironmentVariables environment;
     private final boolean isKubernetes;
@@ -63,7 +63,7 @@ public final class RoleIdentity implements WorkloadIdentity, SmartLifecycle {
             @Nullable LocalSentry local,
             Mono<SentryEndpoint> remote,
             KeyPairs keys,
-            Readiness readiness,
+            ProcessReadiness readiness,
             ProcessExit exit,
             EnvironmentVariables environment,
             boolean isKubernetes,
@@ -80,7 +80,7 @@ public final class RoleIdentity implements WorkloadIdentity, SmartLifecycle {
         this.time = time;
     }
 
-    /** @throws StartupException if sentry rejects the request, or the process shuts down */
+    /** @throws RoleStartException if sentry rejects the request, or the process shuts down */
     @Override
     public void start() {
         CompletableFuture<WorkloadIdentity> request = source.<WorkloadIdentity>map(issued -> issued)
@@ -97,11 +97,11 @@ public final class RoleIdentity implements WorkloadIdentity, SmartLifecycle {
             identity = request.join();
             ready.met();
         } catch (CancellationException e) {
-            throw new StartupException(
+            throw new RoleStartException(
                     scope, "the process shuts down before sentry has issued the certificate of " + appId, e);
         } catch (CompletionException e) {
             Throwable cause = e.getCause() == null ? e : e.getCause();
-            throw new StartupException(scope, String.valueOf(cause.getMessage()), cause);
+            throw new RoleStartException(scope, String.valueOf(cause.getMessage()), cause);
         }
     }
 
@@ -121,7 +121,7 @@ public final class RoleIdentity implements WorkloadIdentity, SmartLifecycle {
         WorkloadIdentity current = identity;
         if (current == null) {
             throw new IllegalStateException(appId + " has no certificate yet (expected: use it from lifecycle phase "
-                    + LifecyclePhases.ROLES + " on)");
+                    + ProcessPhases.ROLES + " on)");
         }
         return current;
     }
@@ -159,6 +159,6 @@ public final class RoleIdentity implements WorkloadIdentity, SmartLifecycle {
 
     @Override
     public int getPhase() {
-        return LifecyclePhases.IDENTITY;
+        return ProcessPhases.IDENTITY;
     }
 }

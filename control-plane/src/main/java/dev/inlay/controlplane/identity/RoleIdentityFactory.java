@@ -2,8 +2,8 @@ package dev.inlay.controlplane.identity;
 
 import dev.inlay.controlplane.process.EnvironmentVariables;
 import dev.inlay.controlplane.process.ProcessExit;
-import dev.inlay.controlplane.process.Readiness;
-import dev.inlay.identity.KeyPairs;
+import dev.inlay.controlplane.process.ProcessReadiness;
+import dev.inlay.internal.network.identity.KeyPairs;
 import dev.inlay.time.TimeSource;
 import org.jspecify.annotations.Nullable;
 import reactor.core.publisher.Mono;
@@ -16,7 +16,7 @@ public final class RoleIdentityFactory {
 
     private final @Nullable LocalSentry local;
     private final KeyPairs keys;
-    private final Readiness readiness;
+    private final ProcessReadiness readiness;
     private final ProcessExit exit;
     private final EnvironmentVariables environment;
     private final TimeSource time;
@@ -28,7 +28,7 @@ public final class RoleIdentityFactory {
     public RoleIdentityFactory(
             @Nullable LocalSentry local,
             KeyPairs keys,
-            Readiness readiness,
+            ProcessReadiness readiness,
             ProcessExit exit,
             EnvironmentVariables environment,
             TimeSource time) {

@@ -1,6 +1,6 @@
 package dev.inlay.controlplane.identity;
 
-import dev.inlay.identity.TrustAnchors;
+import dev.inlay.internal.network.identity.TrustAnchors;
 
 /**
  * Where a remote sentry is and how to verify it.

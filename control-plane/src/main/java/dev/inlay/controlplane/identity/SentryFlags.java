@@ -1,6 +1,6 @@
 package dev.inlay.controlplane.identity;
 
-import dev.inlay.identity.TrustAnchorsFile;
+import dev.inlay.internal.network.identity.TrustAnchorsFile;
 import dev.inlay.process.flag.ParsedFlags;
 import dev.inlay.time.TimeSource;
 import java.nio.file.Path;

@@ -9,10 +9,10 @@ import dev.inlay.controlplane.kubernetes.ClusterDomain;
 import dev.inlay.controlplane.kubernetes.KubernetesClients;
 import dev.inlay.controlplane.kubernetes.TrustBundleConfigMap;
 import dev.inlay.controlplane.process.EnvironmentVariables;
-import dev.inlay.controlplane.process.Readiness;
-import dev.inlay.controlplane.process.StartupException;
-import dev.inlay.identity.TrustAnchorsFile;
-import dev.inlay.metrics.ProgramMetrics;
+import dev.inlay.controlplane.process.ProcessReadiness;
+import dev.inlay.controlplane.process.RoleStartException;
+import dev.inlay.internal.network.identity.TrustAnchorsFile;
+import dev.inlay.internal.network.metrics.ProgramMetrics;
 import dev.inlay.time.TimeSource;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import java.nio.file.Files;
@@ -47,7 +47,7 @@ class InjectorConfiguration {
                             line.flags(Role.INJECTOR).isEnabled("scheduler-enabled"),
                             Files.exists(OWN_TOKEN));
         } catch (IllegalArgumentException e) {
-            throw new StartupException(Role.INJECTOR.scope(), String.valueOf(e.getMessage()), e);
+            throw new RoleStartException(Role.INJECTOR.scope(), String.valueOf(e.getMessage()), e);
         }
     }
 
@@ -78,14 +78,14 @@ class InjectorConfiguration {
             @Qualifier("injectorIdentity") RoleIdentity identity,
             @Lazy KubernetesClient client,
             ProgramMetrics metrics,
-            Readiness readiness,
+            ProcessReadiness readiness,
             LoopResources loops,
             TimeSource time) {
         try {
             return new InjectorServer(
                     settings, line.address(Role.INJECTOR), identity, client, metrics, readiness, loops, time);
         } catch (IllegalArgumentException e) {
-            throw new StartupException(Role.INJECTOR.scope(), String.valueOf(e.getMessage()), e);
+            throw new RoleStartException(Role.INJECTOR.scope(), String.valueOf(e.getMessage()), e);
         }
     }
 }

@@ -1,6 +1,6 @@
 package dev.inlay.controlplane.injector;
 
-import dev.inlay.metrics.ProgramMetrics;
+import dev.inlay.internal.network.metrics.ProgramMetrics;
 
 /** The counters of the injector, with Dapr's names. Thread-safe. */
 final class InjectorMetrics {

@@ -1,16 +1,16 @@
 package dev.inlay.controlplane.injector;
 
 import dev.inlay.controlplane.kubernetes.KubernetesClients;
-import dev.inlay.controlplane.process.LifecyclePhases;
-import dev.inlay.controlplane.process.Readiness;
+import dev.inlay.controlplane.process.ProcessPhases;
+import dev.inlay.controlplane.process.ProcessReadiness;
 import dev.inlay.controlplane.process.ServerStart;
 import dev.inlay.controlplane.webhook.CaBundleUpdater;
 import dev.inlay.controlplane.webhook.ObjectPatch;
 import dev.inlay.controlplane.webhook.WebhookServer;
 import dev.inlay.error.AddressUnavailableException;
-import dev.inlay.identity.IdentityTls;
-import dev.inlay.identity.WorkloadIdentity;
-import dev.inlay.metrics.ProgramMetrics;
+import dev.inlay.internal.network.identity.IdentityTls;
+import dev.inlay.internal.network.identity.WorkloadIdentity;
+import dev.inlay.internal.network.metrics.ProgramMetrics;
 import dev.inlay.time.TimeSource;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.KubernetesClientException;
@@ -36,7 +36,7 @@ final class InjectorServer implements SmartLifecycle {
 
     private final WorkloadIdentity identity;
     private final KubernetesClient client;
-    private final Readiness.Condition condition;
+    private final ProcessReadiness.Condition condition;
     private final CaBundleUpdater bundleUpdater;
     private final WebhookServer server;
     private final Disposable.Swap bundleUpdates = Disposables.swap();
@@ -55,7 +55,7 @@ final class InjectorServer implements SmartLifecycle {
             WorkloadIdentity identity,
             KubernetesClient client,
             ProgramMetrics metrics,
-            Readiness readiness,
+            ProcessReadiness readiness,
             LoopResources loops,
             TimeSource time) {
         this.identity = identity;
@@ -136,6 +136,6 @@ final class InjectorServer implements SmartLifecycle {
 
     @Override
     public int getPhase() {
-        return LifecyclePhases.ROLES;
+        return ProcessPhases.ROLES;
     }
 }

@@ -1,10 +1,10 @@
 package dev.inlay.controlplane.kubernetes;
 
 import dev.inlay.controlplane.process.EnvironmentVariables;
-import dev.inlay.controlplane.process.StartupException;
-import dev.inlay.error.ErrorMessages;
-import dev.inlay.identity.Pem;
+import dev.inlay.controlplane.process.RoleStartException;
+import dev.inlay.internal.error.ErrorMessages;
 import dev.inlay.internal.file.TextFiles;
+import dev.inlay.internal.identity.Pem;
 import dev.inlay.process.user.ContainerUser;
 import io.fabric8.kubernetes.client.Config;
 import io.fabric8.kubernetes.client.ConfigBuilder;
@@ -36,7 +36,7 @@ public final class KubernetesClients {
      *
      * @param kubeconfig a file; empty for the pod's service account or the defaults of the environment
      * @param scope the log scope of the fatal line
-     * @throws StartupException if the client cannot be configured
+     * @throws RoleStartException if the client cannot be configured
      */
     public static KubernetesClient create(String kubeconfig, String scope) {
         try {
@@ -66,7 +66,7 @@ public final class KubernetesClients {
             while (cause.getCause() != null) {
                 cause = cause.getCause();
             }
-            throw new StartupException(
+            throw new RoleStartException(
                     scope,
                     "cannot configure the Kubernetes client: " + cause.getMessage()
                             + " (expected: --kubeconfig with a readable file, or a pod with a service account)",
@@ -162,11 +162,11 @@ public final class KubernetesClients {
      * Rejects a start as root in a cluster, unless an environment variable allows it.
      *
      * @param scope the log scope of the fatal line
-     * @throws StartupException if the process runs as root
+     * @throws RoleStartException if the process runs as root
      */
     public static void rejectRoot(EnvironmentVariables environment, String scope) {
         if (ContainerUser.isRoot() && !"true".equals(environment.apply(ContainerUser.OVERRIDE))) {
-            throw new StartupException(
+            throw new RoleStartException(
                     scope,
                     "this program must not run as root (UID 0) in Kubernetes (expected: a securityContext"
                             + " with runAsNonRoot; or " + ContainerUser.OVERRIDE + "=true to allow it)");

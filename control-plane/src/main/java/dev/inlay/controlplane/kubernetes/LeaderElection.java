@@ -1,6 +1,6 @@
 package dev.inlay.controlplane.kubernetes;
 
-import dev.inlay.metrics.ProgramMetrics;
+import dev.inlay.internal.network.metrics.ProgramMetrics;
 import dev.inlay.time.TimeSource;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import java.time.Duration;

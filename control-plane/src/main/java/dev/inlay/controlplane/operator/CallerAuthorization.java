@@ -1,7 +1,7 @@
 package dev.inlay.controlplane.operator;
 
 import dev.inlay.controlplane.identity.CallerIdentity;
-import dev.inlay.identity.SpiffeId;
+import dev.inlay.internal.identity.SpiffeId;
 import io.grpc.Status;
 
 /** Authorizes gRPC calls by the SPIFFE id of the client certificate: a caller can only read its own namespace. */

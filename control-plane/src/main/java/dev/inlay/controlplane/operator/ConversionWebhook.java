@@ -1,12 +1,12 @@
 package dev.inlay.controlplane.operator;
 
-import dev.inlay.controlplane.process.Readiness;
+import dev.inlay.controlplane.process.ProcessReadiness;
 import dev.inlay.controlplane.process.ServerStart;
 import dev.inlay.controlplane.webhook.CaBundleUpdater;
 import dev.inlay.controlplane.webhook.ObjectPatch;
 import dev.inlay.controlplane.webhook.WebhookServer;
-import dev.inlay.identity.IdentityTls;
-import dev.inlay.identity.WorkloadIdentity;
+import dev.inlay.internal.network.identity.IdentityTls;
+import dev.inlay.internal.network.identity.WorkloadIdentity;
 import dev.inlay.time.TimeSource;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import java.net.InetSocketAddress;
@@ -32,7 +32,7 @@ final class ConversionWebhook {
     private final KubernetesClient client;
     private final String namespace;
     private final InetSocketAddress listen;
-    private final Readiness readiness;
+    private final ProcessReadiness readiness;
     private final LoopResources loops;
     private final TimeSource time;
     private final @Nullable CaBundleUpdater bundleUpdater;
@@ -51,7 +51,7 @@ final class ConversionWebhook {
             String namespace,
             InetSocketAddress listen,
             boolean enabled,
-            Readiness readiness,
+            ProcessReadiness readiness,
             LoopResources loops,
             TimeSource time) {
         this.client = client;

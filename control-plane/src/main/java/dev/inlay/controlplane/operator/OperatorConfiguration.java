@@ -10,13 +10,13 @@ import dev.inlay.controlplane.kubernetes.KubernetesClients;
 import dev.inlay.controlplane.kubernetes.LeaderElection;
 import dev.inlay.controlplane.kubernetes.TrustBundleConfigMap;
 import dev.inlay.controlplane.process.EnvironmentVariables;
-import dev.inlay.controlplane.process.Readiness;
-import dev.inlay.controlplane.process.StartupException;
-import dev.inlay.identity.TrustAnchorsFile;
-import dev.inlay.metrics.ProgramMetrics;
+import dev.inlay.controlplane.process.ProcessReadiness;
+import dev.inlay.controlplane.process.RoleStartException;
+import dev.inlay.internal.network.identity.TrustAnchorsFile;
+import dev.inlay.internal.network.metrics.ProgramMetrics;
+import dev.inlay.internal.time.Durations;
 import dev.inlay.process.flag.ParsedFlags;
 import dev.inlay.process.log.HostName;
-import dev.inlay.time.Durations;
 import dev.inlay.time.TimeSource;
 import io.fabric8.kubernetes.api.model.GenericKubernetesResource;
 import io.fabric8.kubernetes.client.KubernetesClient;
@@ -72,7 +72,7 @@ class OperatorConfiguration {
     }
 
     @Bean
-    ResourceCache resourceCache(CommandLine line, KubernetesClient client, Readiness readiness, TimeSource time) {
+    ResourceCache resourceCache(CommandLine line, KubernetesClient client, ProcessReadiness readiness, TimeSource time) {
         ParsedFlags flags = flags(line);
         return new ResourceCache(
                 client, flags.text("watch-namespace"), flags.duration("cache-sync-period"), readiness, time);
@@ -98,7 +98,7 @@ class OperatorConfiguration {
             CommandLine line,
             EnvironmentVariables environment,
             @Lazy KubernetesClient client,
-            Readiness readiness,
+            ProcessReadiness readiness,
             LoopResources loops,
             TimeSource time) {
         ParsedFlags flags = flags(line);
@@ -160,7 +160,7 @@ class OperatorConfiguration {
             ConversionWebhook webhook,
             LeaderTasks leaderTasks,
             KubernetesClient client,
-            Readiness readiness,
+            ProcessReadiness readiness,
             ProgramMetrics metrics,
             TimeSource time) {
         LeaderElection election = flags(line).isEnabled("disable-leader-election")
@@ -222,9 +222,9 @@ class OperatorConfiguration {
                 return interval;
             }
         } catch (IllegalArgumentException e) {
-            throw new StartupException(Role.OPERATOR.scope(), "--watch-interval is '" + text + "'" + expected, e);
+            throw new RoleStartException(Role.OPERATOR.scope(), "--watch-interval is '" + text + "'" + expected, e);
         }
-        throw new StartupException(Role.OPERATOR.scope(), "--watch-interval is '" + text + "'" + expected);
+        throw new RoleStartException(Role.OPERATOR.scope(), "--watch-interval is '" + text + "'" + expected);
     }
 
     private static ParsedFlags flags(CommandLine line) {
@@ -234,7 +234,7 @@ class OperatorConfiguration {
     private static String namespace(EnvironmentVariables environment) {
         String namespace = environment.getOrDefault("NAMESPACE", "");
         if (namespace.isEmpty()) {
-            throw new StartupException(
+            throw new RoleStartException(
                     Role.OPERATOR.scope(),
                     "environment variable NAMESPACE is not set (expected: the namespace of the control plane)");
         }

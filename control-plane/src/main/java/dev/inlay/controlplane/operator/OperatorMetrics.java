@@ -1,6 +1,6 @@
 package dev.inlay.controlplane.operator;
 
-import dev.inlay.metrics.ProgramMetrics;
+import dev.inlay.internal.network.metrics.ProgramMetrics;
 
 /** The counters of the operator, with Dapr's names. Thread-safe. */
 final class OperatorMetrics {

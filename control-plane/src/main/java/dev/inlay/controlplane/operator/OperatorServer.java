@@ -2,12 +2,12 @@ package dev.inlay.controlplane.operator;
 
 import dev.inlay.controlplane.identity.CallerIdentity;
 import dev.inlay.controlplane.kubernetes.LeaderElection;
-import dev.inlay.controlplane.process.LifecyclePhases;
-import dev.inlay.controlplane.process.Readiness;
+import dev.inlay.controlplane.process.ProcessPhases;
+import dev.inlay.controlplane.process.ProcessReadiness;
 import dev.inlay.error.AddressUnavailableException;
-import dev.inlay.identity.IdentityTls;
-import dev.inlay.identity.PeerMatchers;
-import dev.inlay.identity.WorkloadIdentity;
+import dev.inlay.internal.network.identity.IdentityTls;
+import dev.inlay.internal.network.identity.PeerMatchers;
+import dev.inlay.internal.network.identity.WorkloadIdentity;
 import dev.inlay.time.TimeSource;
 import io.grpc.Server;
 import io.grpc.netty.NettyServerBuilder;
@@ -46,7 +46,7 @@ final class OperatorServer implements SmartLifecycle {
     private final ConversionWebhook webhook;
     private final LeaderTasks leaderTasks;
     private final @Nullable LeaderElection election;
-    private final Readiness.Condition condition;
+    private final ProcessReadiness.Condition condition;
     private final TimeSource time;
     private final Disposable.Swap startingTasks = Disposables.swap();
     private volatile @Nullable Server server;
@@ -66,7 +66,7 @@ final class OperatorServer implements SmartLifecycle {
             ConversionWebhook webhook,
             LeaderTasks leaderTasks,
             @Nullable LeaderElection election,
-            Readiness readiness,
+            ProcessReadiness readiness,
             TimeSource time) {
         this.listen = listen;
         this.identity = identity;
@@ -160,6 +160,6 @@ final class OperatorServer implements SmartLifecycle {
 
     @Override
     public int getPhase() {
-        return LifecyclePhases.ROLES;
+        return ProcessPhases.ROLES;
     }
 }

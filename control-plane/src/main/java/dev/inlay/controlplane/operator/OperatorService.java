@@ -9,7 +9,7 @@ import com.google.protobuf.UnsafeByteOperations;
 import dev.inlay.controlplane.annotation.Annotation;
 import dev.inlay.controlplane.kubernetes.DaprResources;
 import dev.inlay.controlplane.operator.ResourceStream.TooSlowException;
-import dev.inlay.identity.SpiffeId;
+import dev.inlay.internal.identity.SpiffeId;
 import dev.inlay.protocol.operator.v1.ComponentUpdateEvent;
 import dev.inlay.protocol.operator.v1.ComponentUpdateRequest;
 import dev.inlay.protocol.operator.v1.ConfigurationUpdateEvent;
@@ -87,28 +87,28 @@ final class OperatorService extends OperatorGrpc.OperatorImplBase {
     @Override
     public void listComponents(ListComponentsRequest request, StreamObserver<ListComponentResponse> out) {
         respond(out, request.getNamespace(), caller -> ListComponentResponse.newBuilder()
-                .addAllComponents(list(ResourceKind.COMPONENT, caller))
+                .addAllComponents(list(ServedKind.COMPONENT, caller))
                 .build());
     }
 
     @Override
     public void getConfiguration(GetConfigurationRequest request, StreamObserver<GetConfigurationResponse> out) {
         respond(out, request.getNamespace(), caller -> GetConfigurationResponse.newBuilder()
-                .setConfiguration(get(ResourceKind.CONFIGURATION, caller, request.getName()))
+                .setConfiguration(get(ServedKind.CONFIGURATION, caller, request.getName()))
                 .build());
     }
 
     @Override
     public void getResiliency(GetResiliencyRequest request, StreamObserver<GetResiliencyResponse> out) {
         respond(out, request.getNamespace(), caller -> GetResiliencyResponse.newBuilder()
-                .setResiliency(get(ResourceKind.RESILIENCY, caller, request.getName()))
+                .setResiliency(get(ServedKind.RESILIENCY, caller, request.getName()))
                 .build());
     }
 
     @Override
     public void listResiliency(ListResiliencyRequest request, StreamObserver<ListResiliencyResponse> out) {
         respond(out, request.getNamespace(), caller -> ListResiliencyResponse.newBuilder()
-                .addAllResiliencies(list(ResourceKind.RESILIENCY, caller))
+                .addAllResiliencies(list(ServedKind.RESILIENCY, caller))
                 .build());
     }
 
@@ -121,21 +121,21 @@ final class OperatorService extends OperatorGrpc.OperatorImplBase {
     @Override
     public void listSubscriptionsV2(ListSubscriptionsRequest request, StreamObserver<ListSubscriptionsResponse> out) {
         respond(out, request.getNamespace(), caller -> ListSubscriptionsResponse.newBuilder()
-                .addAllSubscriptions(list(ResourceKind.SUBSCRIPTION, caller))
+                .addAllSubscriptions(list(ServedKind.SUBSCRIPTION, caller))
                 .build());
     }
 
     @Override
     public void listHTTPEndpoints(ListHTTPEndpointsRequest request, StreamObserver<ListHTTPEndpointsResponse> out) {
         respond(out, request.getNamespace(), caller -> ListHTTPEndpointsResponse.newBuilder()
-                .addAllHttpEndpoints(list(ResourceKind.HTTP_ENDPOINT, caller))
+                .addAllHttpEndpoints(list(ServedKind.HTTP_ENDPOINT, caller))
                 .build());
     }
 
     @Override
     public void listMCPServers(ListMCPServersRequest request, StreamObserver<ListMCPServersResponse> out) {
         respond(out, request.getNamespace(), caller -> ListMCPServersResponse.newBuilder()
-                .addAllMcpServers(list(ResourceKind.MCP_SERVER, caller))
+                .addAllMcpServers(list(ServedKind.MCP_SERVER, caller))
                 .build());
     }
 
@@ -143,13 +143,13 @@ final class OperatorService extends OperatorGrpc.OperatorImplBase {
     public void listWorkflowAccessPolicy(
             ListWorkflowAccessPolicyRequest request, StreamObserver<ListWorkflowAccessPolicyResponse> out) {
         respond(out, request.getNamespace(), caller -> ListWorkflowAccessPolicyResponse.newBuilder()
-                .addAllPolicies(list(ResourceKind.WORKFLOW_ACCESS_POLICY, caller))
+                .addAllPolicies(list(ServedKind.WORKFLOW_ACCESS_POLICY, caller))
                 .build());
     }
 
     @Override
     public void componentUpdate(ComponentUpdateRequest request, StreamObserver<ComponentUpdateEvent> out) {
-        stream(out, ResourceKind.COMPONENT, request.getNamespace(), (json, type) -> ComponentUpdateEvent.newBuilder()
+        stream(out, ServedKind.COMPONENT, request.getNamespace(), (json, type) -> ComponentUpdateEvent.newBuilder()
                 .setComponent(json)
                 .setType(type)
                 .build());
@@ -159,7 +159,7 @@ final class OperatorService extends OperatorGrpc.OperatorImplBase {
     public void subscriptionUpdate(SubscriptionUpdateRequest request, StreamObserver<SubscriptionUpdateEvent> out) {
         stream(
                 out,
-                ResourceKind.SUBSCRIPTION,
+                ServedKind.SUBSCRIPTION,
                 request.getNamespace(),
                 (json, type) -> SubscriptionUpdateEvent.newBuilder()
                         .setSubscription(json)
@@ -171,7 +171,7 @@ final class OperatorService extends OperatorGrpc.OperatorImplBase {
     public void hTTPEndpointUpdate(HTTPEndpointUpdateRequest request, StreamObserver<HTTPEndpointUpdateEvent> out) {
         stream(
                 out,
-                ResourceKind.HTTP_ENDPOINT,
+                ServedKind.HTTP_ENDPOINT,
                 request.getNamespace(),
                 (json, type) -> HTTPEndpointUpdateEvent.newBuilder()
                         .setHttpEndpoints(json)
@@ -181,7 +181,7 @@ final class OperatorService extends OperatorGrpc.OperatorImplBase {
 
     @Override
     public void resiliencyUpdate(ResiliencyUpdateRequest request, StreamObserver<ResiliencyUpdateEvent> out) {
-        stream(out, ResourceKind.RESILIENCY, request.getNamespace(), (json, type) -> ResiliencyUpdateEvent.newBuilder()
+        stream(out, ServedKind.RESILIENCY, request.getNamespace(), (json, type) -> ResiliencyUpdateEvent.newBuilder()
                 .setResiliency(json)
                 .setType(type)
                 .build());
@@ -189,7 +189,7 @@ final class OperatorService extends OperatorGrpc.OperatorImplBase {
 
     @Override
     public void mCPServerUpdate(MCPServerUpdateRequest request, StreamObserver<MCPServerUpdateEvent> out) {
-        stream(out, ResourceKind.MCP_SERVER, request.getNamespace(), (json, type) -> MCPServerUpdateEvent.newBuilder()
+        stream(out, ServedKind.MCP_SERVER, request.getNamespace(), (json, type) -> MCPServerUpdateEvent.newBuilder()
                 .setMcpServer(json)
                 .setType(type)
                 .build());
@@ -200,7 +200,7 @@ final class OperatorService extends OperatorGrpc.OperatorImplBase {
             WorkflowAccessPolicyUpdateRequest request, StreamObserver<WorkflowAccessPolicyUpdateEvent> out) {
         stream(
                 out,
-                ResourceKind.WORKFLOW_ACCESS_POLICY,
+                ServedKind.WORKFLOW_ACCESS_POLICY,
                 request.getNamespace(),
                 (json, type) -> WorkflowAccessPolicyUpdateEvent.newBuilder()
                         .setPolicy(json)
@@ -212,7 +212,7 @@ final class OperatorService extends OperatorGrpc.OperatorImplBase {
     public void configurationUpdate(ConfigurationUpdateRequest request, StreamObserver<ConfigurationUpdateEvent> out) {
         stream(
                 out,
-                ResourceKind.CONFIGURATION,
+                ServedKind.CONFIGURATION,
                 request.getNamespace(),
                 caller -> {
                     String name = podConfigurations.find(caller.namespace(), caller.appId());
@@ -226,21 +226,21 @@ final class OperatorService extends OperatorGrpc.OperatorImplBase {
     }
 
     /** The resources in the caller's scope. Only their secrets are resolved. */
-    private List<ByteString> list(ResourceKind kind, SpiffeId caller) {
+    private List<ByteString> list(ServedKind kind, SpiffeId caller) {
         return resources.list(kind, caller.namespace()).stream()
                 .filter(resource -> DaprResources.isInScope(resource, caller.appId()))
                 .map(resource -> bytes(secrets.resolve(kind, resource)))
                 .toList();
     }
 
-    private ByteString get(ResourceKind kind, SpiffeId caller, String name) {
+    private ByteString get(ServedKind kind, SpiffeId caller, String name) {
         String namespace = caller.namespace();
         String what = "error getting " + kind.title() + " " + namespace + "/" + name + ": ";
         GenericKubernetesResource resource = resources.get(kind, namespace, name);
         if (resource == null || !DaprResources.isInScope(resource, caller.appId())) {
             throw new IllegalArgumentException(what + kind.plural() + ".dapr.io \"" + name + "\" not found");
         }
-        if (kind == ResourceKind.CONFIGURATION
+        if (kind == ServedKind.CONFIGURATION
                 && SecretResolver.refersToSecrets(resource)
                 && !podConfigurations.isAllowed(namespace, caller.appId(), name)) {
             throw Status.PERMISSION_DENIED
@@ -267,7 +267,7 @@ final class OperatorService extends OperatorGrpc.OperatorImplBase {
 
     private <T> void stream(
             StreamObserver<T> out,
-            ResourceKind kind,
+            ServedKind kind,
             String namespace,
             BiFunction<ByteString, ResourceEventType, T> message) {
         stream(out, kind, namespace, caller -> all -> true, message);
@@ -275,7 +275,7 @@ final class OperatorService extends OperatorGrpc.OperatorImplBase {
 
     private <T> void stream(
             StreamObserver<T> out,
-            ResourceKind kind,
+            ServedKind kind,
             String namespace,
             Function<SpiffeId, Predicate<GenericKubernetesResource>> filter,
             BiFunction<ByteString, ResourceEventType, T> message) {
@@ -309,15 +309,15 @@ final class OperatorService extends OperatorGrpc.OperatorImplBase {
         return Status.UNAVAILABLE.withDescription("operator is shutting down").asRuntimeException();
     }
 
-    private ByteString json(ResourceKind kind, ResourceChange change) {
+    private ByteString json(ServedKind kind, VisibleChange change) {
         // The secrets of a deleted resource may be deleted, too.
         return bytes(
-                change.type() == ResourceChange.Type.DELETED
+                change.type() == VisibleChange.Type.DELETED
                         ? SecretResolver.toJson(change.resource())
                         : secrets.resolve(kind, change.resource()));
     }
 
-    private static ResourceEventType type(ResourceChange change) {
+    private static ResourceEventType type(VisibleChange change) {
         return switch (change.type()) {
             case CREATED -> ResourceEventType.CREATED;
             case UPDATED -> ResourceEventType.UPDATED;

@@ -1,7 +1,7 @@
 package dev.inlay.controlplane.operator;
 
 import dev.inlay.controlplane.kubernetes.KubernetesClients;
-import dev.inlay.controlplane.process.Readiness;
+import dev.inlay.controlplane.process.ProcessReadiness;
 import dev.inlay.time.TimeSource;
 import io.fabric8.kubernetes.api.model.GenericKubernetesResource;
 import io.fabric8.kubernetes.client.KubernetesClient;
@@ -36,10 +36,10 @@ final class ResourceCache {
     /** The page size of lists. The client holds a whole page in memory. */
     private static final long PAGE_SIZE = 100;
 
-    private final Map<ResourceKind, SharedIndexInformer<GenericKubernetesResource>> informers =
-            new EnumMap<>(ResourceKind.class);
-    private final Map<ResourceKind, Set<Listener>> listeners = new EnumMap<>(ResourceKind.class);
-    private final Map<ResourceKind, Readiness.Condition> conditions = new EnumMap<>(ResourceKind.class);
+    private final Map<ServedKind, SharedIndexInformer<GenericKubernetesResource>> informers =
+            new EnumMap<>(ServedKind.class);
+    private final Map<ServedKind, Set<Listener>> listeners = new EnumMap<>(ServedKind.class);
+    private final Map<ServedKind, ProcessReadiness.Condition> conditions = new EnumMap<>(ServedKind.class);
     private final Disposable.Composite pendingKinds = Disposables.composite();
     private final KubernetesClient client;
     private final String watchedNamespace;
@@ -62,12 +62,12 @@ final class ResourceCache {
      * @param resync the interval between resyncs; zero for none
      */
     ResourceCache(
-            KubernetesClient client, String watchedNamespace, Duration resync, Readiness readiness, TimeSource time) {
+            KubernetesClient client, String watchedNamespace, Duration resync, ProcessReadiness readiness, TimeSource time) {
         this.client = client;
         this.watchedNamespace = watchedNamespace;
         this.resync = resync;
         this.time = time;
-        for (ResourceKind kind : ResourceKind.values()) {
+        for (ServedKind kind : ServedKind.values()) {
             listeners.put(kind, ConcurrentHashMap.newKeySet());
             if (!kind.isOptional()) {
                 conditions.put(kind, readiness.condition("the list of " + kind.plural() + ".dapr.io"));
@@ -77,7 +77,7 @@ final class ResourceCache {
 
     /** Starts the informers. The process is ready once all resources are listed. */
     void start() {
-        for (ResourceKind kind : ResourceKind.values()) {
+        for (ServedKind kind : ServedKind.values()) {
             if (kind.isOptional()) {
                 startWhenServed(kind);
             } else {
@@ -86,7 +86,7 @@ final class ResourceCache {
         }
     }
 
-    private void startWhenServed(ResourceKind kind) {
+    private void startWhenServed(ServedKind kind) {
         pendingKinds.add(Mono.fromCallable(() -> isServed(kind))
                 .subscribeOn(Schedulers.boundedElastic())
                 .onErrorReturn(false)
@@ -96,7 +96,7 @@ final class ResourceCache {
                 .subscribe(served -> start(kind)));
     }
 
-    private boolean isServed(ResourceKind kind) {
+    private boolean isServed(ServedKind kind) {
         try {
             client.genericKubernetesResources(kind.context()).inAnyNamespace().list();
             return true;
@@ -108,12 +108,12 @@ final class ResourceCache {
         }
     }
 
-    private void start(ResourceKind kind) {
+    private void start(ServedKind kind) {
         SharedIndexInformer<GenericKubernetesResource> informer = informer(kind);
         synchronized (informers) {
             informers.put(kind, informer);
         }
-        Readiness.Condition condition = conditions.get(kind);
+        ProcessReadiness.Condition condition = conditions.get(kind);
         informer.addEventHandler(new Dispatch(Objects.requireNonNull(listeners.get(kind))));
         informer.exceptionHandler((started, error) -> {
             LOG.warn("Cannot watch {}, trying again: {}", kind.plural(), error.getMessage());
@@ -129,7 +129,7 @@ final class ResourceCache {
         });
     }
 
-    private SharedIndexInformer<GenericKubernetesResource> informer(ResourceKind kind) {
+    private SharedIndexInformer<GenericKubernetesResource> informer(ServedKind kind) {
         var all = client.genericKubernetesResources(kind.context());
         return watchedNamespace.isEmpty()
                 ? all.inAnyNamespace().withLimit(PAGE_SIZE).runnableInformer(resync.toMillis())
@@ -137,38 +137,38 @@ final class ResourceCache {
     }
 
     /** All resources of a kind in a namespace; none if the cluster does not have the kind. */
-    List<GenericKubernetesResource> list(ResourceKind kind, String namespace) {
+    List<GenericKubernetesResource> list(ServedKind kind, String namespace) {
         SharedIndexInformer<GenericKubernetesResource> informer = informerOf(kind);
         return informer == null ? List.of() : informer.getIndexer().byIndex(Cache.NAMESPACE_INDEX, namespace);
     }
 
     /** All resources of a kind that are cached so far. */
-    List<GenericKubernetesResource> all(ResourceKind kind) {
+    List<GenericKubernetesResource> all(ServedKind kind) {
         SharedIndexInformer<GenericKubernetesResource> informer = informerOf(kind);
         return informer == null ? List.of() : informer.getIndexer().list();
     }
 
     /** A resource; null if it does not exist. */
-    @Nullable GenericKubernetesResource get(ResourceKind kind, String namespace, String name) {
+    @Nullable GenericKubernetesResource get(ServedKind kind, String namespace, String name) {
         SharedIndexInformer<GenericKubernetesResource> informer = informerOf(kind);
         return informer == null ? null : informer.getIndexer().getByKey(Cache.namespaceKeyFunc(namespace, name));
     }
 
-    private @Nullable SharedIndexInformer<GenericKubernetesResource> informerOf(ResourceKind kind) {
+    private @Nullable SharedIndexInformer<GenericKubernetesResource> informerOf(ServedKind kind) {
         synchronized (informers) {
             return informers.get(kind);
         }
     }
 
     /** Adds a listener, until the result is disposed. */
-    Disposable addListener(ResourceKind kind, Listener listener) {
+    Disposable addListener(ServedKind kind, Listener listener) {
         Set<Listener> all = Objects.requireNonNull(listeners.get(kind));
         all.add(listener);
         return () -> all.remove(listener);
     }
 
     /** The number of listeners of a kind. */
-    int listenerCount(ResourceKind kind) {
+    int listenerCount(ServedKind kind) {
         return Objects.requireNonNull(listeners.get(kind)).size();
     }
 

@@ -34,7 +34,7 @@ final class ResourceChecker {
     /** Starts to check, until the result is disposed. */
     Disposable start() {
         Disposable.Composite all = Disposables.composite();
-        for (ResourceKind kind : ResourceKind.values()) {
+        for (ServedKind kind : ServedKind.values()) {
             all.add(resources.addListener(kind, new ResourceCache.Listener() {
                 @Override
                 public void created(GenericKubernetesResource resource) {
@@ -56,7 +56,7 @@ final class ResourceChecker {
         return all;
     }
 
-    private void scheduleCheck(ResourceKind kind, GenericKubernetesResource resource, Disposable.Composite all) {
+    private void scheduleCheck(ServedKind kind, GenericKubernetesResource resource, Disposable.Composite all) {
         Disposable.Swap check = Disposables.swap();
         all.add(check);
         check.update(Mono.delay(DELAY, time.scheduler())
@@ -71,7 +71,7 @@ final class ResourceChecker {
                                 error.getMessage())));
     }
 
-    private void check(ResourceKind kind, GenericKubernetesResource checked) {
+    private void check(ServedKind kind, GenericKubernetesResource checked) {
         GenericKubernetesResource now = resources.get(
                 kind,
                 checked.getMetadata().getNamespace(),

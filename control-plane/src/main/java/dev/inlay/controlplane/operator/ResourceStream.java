@@ -22,7 +22,7 @@ final class ResourceStream implements ResourceCache.Listener {
     private final String namespace;
     private final String appId;
     private final Predicate<GenericKubernetesResource> filter;
-    private final Sinks.Many<ResourceChange> sink =
+    private final Sinks.Many<VisibleChange> sink =
             Sinks.many().unicast().onBackpressureBuffer(new ArrayBlockingQueue<>(BUFFER_SIZE));
 
     /** @param filter selects resources, in addition to their scope */
@@ -47,7 +47,7 @@ final class ResourceStream implements ResourceCache.Listener {
      *
      * @param message converts a change to a message; may block
      */
-    <T> Flux<T> of(ResourceCache resources, ResourceKind kind, BiFunction<ResourceKind, ResourceChange, T> message) {
+    <T> Flux<T> of(ResourceCache resources, ServedKind kind, BiFunction<ServedKind, VisibleChange, T> message) {
         return Flux.using(
                 () -> resources.addListener(kind, this),
                 listening -> sink.asFlux()
@@ -60,21 +60,21 @@ final class ResourceStream implements ResourceCache.Listener {
     @Override
     public void created(GenericKubernetesResource resource) {
         if (matches(resource)) {
-            emit(ResourceChange.creation(resource, appId));
+            emit(VisibleChange.creation(resource, appId));
         }
     }
 
     @Override
     public void updated(GenericKubernetesResource before, GenericKubernetesResource after) {
         if (matches(after)) {
-            emit(ResourceChange.update(before, after, appId));
+            emit(VisibleChange.update(before, after, appId));
         }
     }
 
     @Override
     public void deleted(GenericKubernetesResource resource) {
         if (matches(resource)) {
-            emit(ResourceChange.deletion(resource, appId));
+            emit(VisibleChange.deletion(resource, appId));
         }
     }
 
@@ -82,7 +82,7 @@ final class ResourceStream implements ResourceCache.Listener {
         return namespace.equals(resource.getMetadata().getNamespace()) && filter.test(resource);
     }
 
-    private synchronized void emit(@Nullable ResourceChange change) {
+    private synchronized void emit(@Nullable VisibleChange change) {
         if (change != null && sink.tryEmitNext(change) == Sinks.EmitResult.FAIL_OVERFLOW) {
             sink.tryEmitError(new TooSlowException());
         }

@@ -1,7 +1,7 @@
 package dev.inlay.controlplane.operator;
 
-import dev.inlay.component.SimilarNames;
 import dev.inlay.controlplane.annotation.Annotation;
+import dev.inlay.internal.component.SimilarNames;
 import io.fabric8.kubernetes.api.model.GenericKubernetesResource;
 import java.io.BufferedReader;
 import java.io.IOException;
@@ -31,9 +31,9 @@ final class ResourceValidator {
     }
 
     /** Returns the errors, each with a suggestion. Blocks. */
-    List<String> validate(ResourceKind kind, GenericKubernetesResource resource) {
+    List<String> validate(ServedKind kind, GenericKubernetesResource resource) {
         List<String> errors = new ArrayList<>();
-        if (kind == ResourceKind.COMPONENT) {
+        if (kind == ServedKind.COMPONENT) {
             validateType(resource, errors);
         }
         try {

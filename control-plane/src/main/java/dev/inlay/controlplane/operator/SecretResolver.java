@@ -42,7 +42,7 @@ final class SecretResolver {
      *
      * @throws SecretUnavailableException if a secret does not exist, or the secrets are too large together
      */
-    ObjectNode resolve(ResourceKind kind, GenericKubernetesResource resource) {
+    ObjectNode resolve(ServedKind kind, GenericKubernetesResource resource) {
         ObjectNode json = toJson(resource);
         Reads reads = new Reads(resource.getMetadata().getNamespace());
         switch (kind) {

@@ -2,7 +2,7 @@ package dev.inlay.controlplane.operator;
 
 import dev.inlay.controlplane.flag.Role;
 import dev.inlay.controlplane.kubernetes.KubernetesClients;
-import dev.inlay.controlplane.process.StartupException;
+import dev.inlay.controlplane.process.RoleStartException;
 import io.fabric8.kubernetes.api.model.GenericKubernetesResource;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.KubernetesClientException;
@@ -21,24 +21,24 @@ record SystemConfiguration(String sentryAddress, String trustDomain) {
     /**
      * Reads the Configuration. Blocks.
      *
-     * @throws StartupException if it does not exist
+     * @throws RoleStartException if it does not exist
      */
     static SystemConfiguration read(KubernetesClient client, String namespace, String name) {
         String what = "the Configuration '" + name + "' of namespace '" + namespace + "'";
         GenericKubernetesResource configuration;
         try {
-            configuration = client.genericKubernetesResources(ResourceKind.CONFIGURATION.context())
+            configuration = client.genericKubernetesResources(ServedKind.CONFIGURATION.context())
                     .inNamespace(namespace)
                     .withName(name)
                     .get();
         } catch (KubernetesClientException e) {
-            throw new StartupException(
+            throw new RoleStartException(
                     Role.OPERATOR.scope(),
                     "unable to load " + what + " from Kubernetes: " + KubernetesClients.reason(e),
                     e);
         }
         if (configuration == null) {
-            throw new StartupException(
+            throw new RoleStartException(
                     Role.OPERATOR.scope(),
                     "unable to load " + what
                             + ": it does not exist (expected: the object that the chart creates, or --config"

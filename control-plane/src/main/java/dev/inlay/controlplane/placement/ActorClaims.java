@@ -22,7 +22,7 @@ final class ActorClaims {
     private static final class Claim {
         final String host;
         final boolean isVersioned;
-        final TreeMap<Long, HostTable> tables = new TreeMap<>();
+        final TreeMap<Long, PlacementHosts> tables = new TreeMap<>();
         long endsAt = NEVER;
 
         Claim(String host, boolean isVersioned) {
@@ -37,7 +37,7 @@ final class ActorClaims {
      *
      * @param isVersioned whether the host acknowledges versions for itself
      */
-    void add(long stream, ActorHost host, HostTable table, boolean isVersioned) {
+    void add(long stream, PlacedHost host, PlacementHosts table, boolean isVersioned) {
         if (table.contains(host.name())) {
             claims.computeIfAbsent(stream, first -> new Claim(host.name(), isVersioned))
                     .tables
@@ -102,10 +102,10 @@ final class ActorClaims {
     }
 
     /** The tables before this one that hosts may still follow, by version, with the names of the hosts. */
-    Map<HostTable, Set<String>> earlierThan(HostTable current) {
-        Map<HostTable, Set<String>> followers = new TreeMap<>(Comparator.comparingLong(HostTable::version));
+    Map<PlacementHosts, Set<String>> earlierThan(PlacementHosts current) {
+        Map<PlacementHosts, Set<String>> followers = new TreeMap<>(Comparator.comparingLong(PlacementHosts::version));
         for (Claim claim : claims.values()) {
-            for (HostTable table : claim.tables.values()) {
+            for (PlacementHosts table : claim.tables.values()) {
                 if (table.version() < current.version()) {
                     followers.computeIfAbsent(table, first -> new TreeSet<>()).add(claim.host);
                 }

@@ -105,7 +105,7 @@ final class ConnectedHosts {
     }
 
     /** The newest table of each namespace. */
-    Mono<Map<String, HostTable>> tables() {
+    Mono<Map<String, PlacementHosts>> tables() {
         return Flux.fromIterable(namespaces.values())
                 .flatMap(entry -> entry.namespace.table().map(table -> Map.entry(entry.namespace.name(), table)))
                 .collectMap(Map.Entry::getKey, Map.Entry::getValue, TreeMap::new);

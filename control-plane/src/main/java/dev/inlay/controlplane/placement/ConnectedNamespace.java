@@ -1,7 +1,7 @@
 package dev.inlay.controlplane.placement;
 
 import dev.inlay.controlplane.placement.DisseminationRounds.Operation;
-import dev.inlay.placement.internal.TypeCollisions;
+import dev.inlay.internal.placement.TypeCollisions;
 import dev.inlay.protocol.inlay.placement.v1.Draining;
 import dev.inlay.protocol.inlay.placement.v1.PlacementMessage;
 import dev.inlay.protocol.placement.v1.PlacementOrder;
@@ -62,7 +62,7 @@ final class ConnectedNamespace {
     }
 
     /** Adds a host that takes part in rounds of orders. */
-    void join(long stream, ActorHost host, StreamObserver<PlacementOrder> orders) {
+    void join(long stream, PlacedHost host, StreamObserver<PlacementOrder> orders) {
         run(now -> {
             if (accept(orders)) {
                 sender.add(stream, host, orders);
@@ -72,7 +72,7 @@ final class ConnectedNamespace {
     }
 
     /** Adds a host that acknowledges versions for itself. */
-    void joinVersioned(long stream, ActorHost host, long renewal, StreamObserver<PlacementMessage> messages) {
+    void joinVersioned(long stream, PlacedHost host, long renewal, StreamObserver<PlacementMessage> messages) {
         run(now -> {
             if (accept(messages)) {
                 sender.addVersioned(stream, host, messages);
@@ -90,18 +90,18 @@ final class ConnectedNamespace {
         return reason == null;
     }
 
-    void receive(long stream, ActorHost host, Operation operation, OptionalLong version) {
+    void receive(long stream, PlacedHost host, Operation operation, OptionalLong version) {
         run(now -> placement.receive(stream, host, operation, version, now));
     }
 
-    void receiveStatus(long stream, ActorHost host, long acknowledgedVersion, long renewal) {
+    void receiveStatus(long stream, PlacedHost host, long acknowledgedVersion, long renewal) {
         run(now -> {
             sender.renew(stream, renewal, placement.waitsForDraining(stream));
             placement.receiveStatus(stream, host, acknowledgedVersion, now);
         });
     }
 
-    void receiveDraining(long stream, ActorHost host, Draining report) {
+    void receiveDraining(long stream, PlacedHost host, Draining report) {
         run(now -> {
             placement.receiveDraining(stream, report.getVersion(), now);
             sender.relay(host.name(), report, placement.waitingFor(stream, report.getVersion()));
@@ -121,7 +121,7 @@ final class ConnectedNamespace {
     }
 
     /** The newest table. */
-    Mono<HostTable> table() {
+    Mono<PlacementHosts> table() {
         return Mono.create(result -> sequence.execute(() -> result.success(placement.table())));
     }
 
@@ -148,7 +148,7 @@ final class ConnectedNamespace {
     }
 
     /** Inlay's runtimes report their own, but daprd does not. */
-    private void reportCollisions(HostTable table) {
+    private void reportCollisions(PlacementHosts table) {
         if (table.version() != checkedVersion) {
             checkedVersion = table.version();
             collisions

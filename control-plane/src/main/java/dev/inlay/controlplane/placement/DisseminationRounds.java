@@ -34,14 +34,14 @@ final class DisseminationRounds {
     private final OrderSink orders;
     private final PlacementTimes times;
     private final SlowHostBackoff slowHosts;
-    private final Map<Long, ActorHost> members = new LinkedHashMap<>();
+    private final Map<Long, PlacedHost> members = new LinkedHashMap<>();
     private final Map<Long, Newcomer> newcomers = new LinkedHashMap<>();
     private final Set<Long> awaited = new HashSet<>();
 
     /** What the members are to answer; {@code REPORT} between two rounds. */
     private Operation step = Operation.REPORT;
 
-    private HostTable table = HostTable.EMPTY;
+    private PlacementHosts table = PlacementHosts.EMPTY;
     private boolean isRoundRequested;
     private long deadline;
     private long pausedUntil;
@@ -56,7 +56,7 @@ final class DisseminationRounds {
         UNLOCK
     }
 
-    private record Newcomer(ActorHost host, long excludedUntil) {}
+    private record Newcomer(PlacedHost host, long excludedUntil) {}
 
     DisseminationRounds(HostRegistry registry, ActorClaims claims, OrderSink orders, PlacementTimes times) {
         this.registry = registry;
@@ -66,12 +66,12 @@ final class DisseminationRounds {
         this.slowHosts = new SlowHostBackoff(times.disseminateTimeout());
     }
 
-    void join(long stream, ActorHost host) {
+    void join(long stream, PlacedHost host) {
         newcomers.put(stream, new Newcomer(host, slowHosts.excludedUntil(host.name())));
     }
 
     /** @param version the version that the host answers to, if it names one */
-    void receive(long stream, ActorHost host, Operation operation, OptionalLong version, long now) {
+    void receive(long stream, PlacedHost host, Operation operation, OptionalLong version, long now) {
         Newcomer newcomer = newcomers.get(stream);
         if (newcomer != null) {
             if (operation == Operation.REPORT || operation == Operation.UNKNOWN) {
@@ -90,7 +90,7 @@ final class DisseminationRounds {
         }
     }
 
-    private void report(long stream, ActorHost host, Operation operation, long now) {
+    private void report(long stream, PlacedHost host, Operation operation, long now) {
         members.put(stream, host);
         if (registry.put(stream, host)) {
             start(now);
@@ -184,7 +184,7 @@ final class DisseminationRounds {
                 .map(Map.Entry::getKey)
                 .toList();
         for (long stream : admitted) {
-            ActorHost host = Objects.requireNonNull(newcomers.remove(stream)).host;
+            PlacedHost host = Objects.requireNonNull(newcomers.remove(stream)).host;
             members.put(stream, host);
             registry.put(stream, host);
         }
@@ -192,7 +192,7 @@ final class DisseminationRounds {
     }
 
     private void sendAlone(long stream) {
-        HostTable latest = registry.latest();
+        PlacementHosts latest = registry.latest();
         orders.lock(stream, latest.version());
         orders.update(stream, latest);
         orders.unlock(stream, latest.version());
@@ -200,7 +200,7 @@ final class DisseminationRounds {
 
     private void removeLateMembers(long now) {
         for (long stream : awaited) {
-            ActorHost host = Objects.requireNonNull(members.remove(stream));
+            PlacedHost host = Objects.requireNonNull(members.remove(stream));
             registry.remove(stream);
             claims.endAt(stream, now + times.lease().toNanos());
             Duration exclusion = slowHosts.recordDelay(host.name(), now);

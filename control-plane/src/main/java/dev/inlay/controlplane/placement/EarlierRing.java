@@ -25,7 +25,7 @@ record EarlierRing(String actorType, Set<String> hosts, Set<String> holders) {
      *
      * @param earlier earlier tables with the names of the hosts that may still follow them
      */
-    static List<EarlierRing> relevantTo(String host, HostTable current, Map<HostTable, Set<String>> earlier) {
+    static List<EarlierRing> relevantTo(String host, PlacementHosts current, Map<PlacementHosts, Set<String>> earlier) {
         Map<String, Map<Set<String>, Set<String>>> holders = new TreeMap<>();
         earlier.forEach((table, followers) -> {
             for (String type : table.actorTypes()) {

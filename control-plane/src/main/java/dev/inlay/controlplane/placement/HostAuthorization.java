@@ -1,6 +1,6 @@
 package dev.inlay.controlplane.placement;
 
-import dev.inlay.identity.SpiffeId;
+import dev.inlay.internal.identity.SpiffeId;
 import io.grpc.Status;
 import org.jspecify.annotations.Nullable;
 
@@ -17,7 +17,7 @@ final class HostAuthorization {
      *
      * @param caller the identity of the host; null if the connections have no TLS
      */
-    static Status check(ActorHost host, @Nullable SpiffeId caller) {
+    static Status check(PlacedHost host, @Nullable SpiffeId caller) {
         if (host.appId().isEmpty() || host.namespace().isEmpty()) {
             return Status.INVALID_ARGUMENT.withDescription("host ID and namespace must be provided");
         }
@@ -39,7 +39,7 @@ final class HostAuthorization {
     }
 
     /** The types of Dapr's workflows contain the namespace and the app id, which must be those of the host. */
-    private static boolean mayHost(ActorHost host, String actorType) {
+    private static boolean mayHost(PlacedHost host, String actorType) {
         if (!actorType.equals(INTERNAL_TYPES) && !actorType.startsWith(INTERNAL_TYPES + ".")) {
             return true;
         }

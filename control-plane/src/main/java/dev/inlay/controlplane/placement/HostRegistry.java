@@ -6,12 +6,12 @@ import java.util.Map;
 /** Records the hosts with actors of a namespace, and numbers the tables of them. Not thread-safe. */
 final class HostRegistry {
 
-    private final Map<Long, ActorHost> hosts = new LinkedHashMap<>();
-    private HostTable latest = HostTable.EMPTY;
+    private final Map<Long, PlacedHost> hosts = new LinkedHashMap<>();
+    private PlacementHosts latest = PlacementHosts.EMPTY;
     private boolean isChanged;
 
     /** Records a host, or removes it if it has no actors. Returns whether that changes the table. */
-    boolean put(long stream, ActorHost host) {
+    boolean put(long stream, PlacedHost host) {
         if (!host.hasActors()) {
             return remove(stream);
         }
@@ -28,21 +28,21 @@ final class HostRegistry {
     }
 
     /** Whether the hosts have changed since this table. */
-    boolean hasChangedSince(HostTable table) {
+    boolean hasChangedSince(PlacementHosts table) {
         return isChanged || latest.version() > table.version();
     }
 
     /** The table of the current hosts, with a higher version than this one. */
-    HostTable next(HostTable previous) {
+    PlacementHosts next(PlacementHosts previous) {
         if (isChanged || latest.version() <= previous.version()) {
-            latest = new HostTable(latest.version() + 1, hosts.values());
+            latest = new PlacementHosts(latest.version() + 1, hosts.values());
             isChanged = false;
         }
         return latest;
     }
 
     /** The table with the highest version so far. */
-    HostTable latest() {
+    PlacementHosts latest() {
         return latest;
     }
 

@@ -1,7 +1,7 @@
 package dev.inlay.controlplane.placement;
 
 import dev.inlay.controlplane.identity.CallerIdentity;
-import dev.inlay.identity.SpiffeId;
+import dev.inlay.internal.identity.SpiffeId;
 import io.grpc.Status;
 import io.grpc.stub.ServerCallStreamObserver;
 import io.grpc.stub.StreamObserver;
@@ -42,23 +42,23 @@ abstract class HostStream<M> implements StreamObserver<M> {
     }
 
     /** What the host says about itself. */
-    abstract ActorHost host(M message);
+    abstract PlacedHost host(M message);
 
     /** The reason to reject a message, apart from those of {@link HostAuthorization}; OK if there is none. */
     Status check(M message) {
         return Status.OK;
     }
 
-    abstract void join(ConnectedNamespace joined, ActorHost host, M message);
+    abstract void join(ConnectedNamespace joined, PlacedHost host, M message);
 
-    abstract void receive(ConnectedNamespace joined, ActorHost host, M message);
+    abstract void receive(ConnectedNamespace joined, PlacedHost host, M message);
 
     @Override
     public final void onNext(M message) {
         if (hasEnded) {
             return;
         }
-        ActorHost host = host(message);
+        PlacedHost host = host(message);
         Status status = HostAuthorization.check(host, caller);
         status = status.isOk() ? check(message) : status;
         if (!status.isOk()) {

@@ -53,7 +53,7 @@ final class NamespacePlacement {
     }
 
     /** Adds a host that takes part in rounds. */
-    void join(long stream, ActorHost host, long now) {
+    void join(long stream, PlacedHost host, long now) {
         rounds.join(stream, host);
         proceed(now);
     }
@@ -63,13 +63,13 @@ final class NamespacePlacement {
      *
      * @param version the version that the host answers to, if it names one
      */
-    void receive(long stream, ActorHost host, Operation operation, OptionalLong version, long now) {
+    void receive(long stream, PlacedHost host, Operation operation, OptionalLong version, long now) {
         rounds.receive(stream, host, operation, version, now);
         proceed(now);
     }
 
     /** Adds a host that acknowledges versions for itself. */
-    void joinVersioned(long stream, ActorHost host, long now) {
+    void joinVersioned(long stream, PlacedHost host, long now) {
         versionedHosts.join(stream, host);
         proceed(now);
     }
@@ -79,7 +79,7 @@ final class NamespacePlacement {
      *
      * @param acknowledged the highest version that the host follows; 0 for none
      */
-    void receiveStatus(long stream, ActorHost host, long acknowledged, long now) {
+    void receiveStatus(long stream, PlacedHost host, long acknowledged, long now) {
         versionedHosts.receive(stream, host, acknowledged, now);
         proceed(now);
     }
@@ -121,7 +121,7 @@ final class NamespacePlacement {
     }
 
     /** The newest table. */
-    HostTable table() {
+    PlacementHosts table() {
         return registry.latest();
     }
 

@@ -1,11 +1,11 @@
 package dev.inlay.controlplane.placement;
 
+import dev.inlay.internal.time.Durations;
 import dev.inlay.protocol.inlay.placement.v1.AssignedHost;
 import dev.inlay.protocol.inlay.placement.v1.Draining;
 import dev.inlay.protocol.inlay.placement.v1.DrainingHost;
 import dev.inlay.protocol.inlay.placement.v1.PlacementMessage;
 import dev.inlay.protocol.placement.v1.PlacementOrder;
-import dev.inlay.time.Durations;
 import io.grpc.Status;
 import io.grpc.stub.StreamObserver;
 import java.time.Duration;
@@ -27,24 +27,24 @@ final class OrderSender implements OrderSink {
     private final Map<Long, Receiver<PlacementMessage>> versionedHosts = new HashMap<>();
 
     /** All hosts get the same table, so it is converted once. */
-    private @Nullable HostTable lastUpdate;
+    private @Nullable PlacementHosts lastUpdate;
 
     private PlacementOrder lastOrder = PlacementOrder.getDefaultInstance();
-    private @Nullable HostTable lastAssigned;
+    private @Nullable PlacementHosts lastAssigned;
     private List<AssignedHost> lastHosts = List.of();
 
-    private record Receiver<T>(ActorHost host, StreamObserver<T> stream) {}
+    private record Receiver<T>(PlacedHost host, StreamObserver<T> stream) {}
 
     OrderSender(int replicationFactor, PlacementTimes times) {
         this.replicationFactor = replicationFactor;
         this.times = times;
     }
 
-    void add(long stream, ActorHost host, StreamObserver<PlacementOrder> orders) {
+    void add(long stream, PlacedHost host, StreamObserver<PlacementOrder> orders) {
         hosts.put(stream, new Receiver<>(host, orders));
     }
 
-    void addVersioned(long stream, ActorHost host, StreamObserver<PlacementMessage> messages) {
+    void addVersioned(long stream, PlacedHost host, StreamObserver<PlacementMessage> messages) {
         versionedHosts.put(stream, new Receiver<>(host, messages));
     }
 
@@ -97,7 +97,7 @@ final class OrderSender implements OrderSink {
     }
 
     @Override
-    public void update(long stream, HostTable table) {
+    public void update(long stream, PlacementHosts table) {
         if (table != lastUpdate) {
             lastUpdate = table;
             lastOrder = PlacementMessages.update(table, replicationFactor);
@@ -111,7 +111,7 @@ final class OrderSender implements OrderSink {
     }
 
     @Override
-    public void assign(long stream, HostTable table, List<EarlierRing> earlier) {
+    public void assign(long stream, PlacementHosts table, List<EarlierRing> earlier) {
         if (table != lastAssigned) {
             lastAssigned = table;
             lastHosts = PlacementMessages.assignedHosts(table.hosts());

@@ -10,7 +10,7 @@ interface OrderSink {
     void lock(long stream, long version);
 
     /** Dapr's order {@code update}: the host follows this table. */
-    void update(long stream, HostTable table);
+    void update(long stream, PlacementHosts table);
 
     /** Dapr's order {@code unlock}: all hosts follow the table. */
     void unlock(long stream, long version);
@@ -20,7 +20,7 @@ interface OrderSink {
      *
      * @param earlier the actors that other hosts may still run by earlier tables
      */
-    void assign(long stream, HostTable table, List<EarlierRing> earlier);
+    void assign(long stream, PlacementHosts table, List<EarlierRing> earlier);
 
     /**
      * Closes the stream of a host that did not follow a table in time.

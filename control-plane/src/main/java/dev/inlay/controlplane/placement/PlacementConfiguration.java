@@ -11,9 +11,9 @@ import dev.inlay.controlplane.kubernetes.LeaderElection;
 import dev.inlay.controlplane.kubernetes.TrustBundleConfigMap;
 import dev.inlay.controlplane.process.EnvironmentVariables;
 import dev.inlay.controlplane.process.HealthzServer;
-import dev.inlay.controlplane.process.Readiness;
-import dev.inlay.identity.TrustAnchorsFile;
-import dev.inlay.metrics.ProgramMetrics;
+import dev.inlay.controlplane.process.ProcessReadiness;
+import dev.inlay.internal.network.identity.TrustAnchorsFile;
+import dev.inlay.internal.network.metrics.ProgramMetrics;
 import dev.inlay.process.flag.ParsedFlags;
 import dev.inlay.process.log.HostName;
 import dev.inlay.time.TimeSource;
@@ -69,7 +69,7 @@ class PlacementConfiguration {
             ObjectProvider<RoleIdentityFactory> identities,
             ObjectProvider<KubernetesClient> kubernetes,
             EnvironmentVariables environment,
-            Readiness readiness,
+            ProcessReadiness readiness,
             ProgramMetrics metrics,
             LoopResources loops,
             TimeSource time) {

@@ -26,8 +26,8 @@ final class PlacementMessages {
 
     private PlacementMessages() {}
 
-    static ActorHost host(Host message) {
-        return new ActorHost(
+    static PlacedHost host(Host message) {
+        return new PlacedHost(
                 message.getName(),
                 message.getPort(),
                 message.getId(),
@@ -36,8 +36,8 @@ final class PlacementMessages {
                 message.getEntitiesList());
     }
 
-    static ActorHost host(HostStatus message) {
-        return new ActorHost(
+    static PlacedHost host(HostStatus message) {
+        return new PlacedHost(
                 message.getName(),
                 0,
                 message.getAppId(),
@@ -64,9 +64,9 @@ final class PlacementMessages {
         return order("unlock", version).build();
     }
 
-    static PlacementOrder update(HostTable table, int replicationFactor) {
+    static PlacementOrder update(PlacementHosts table, int replicationFactor) {
         Map<String, PlacementTable.Builder> entries = new HashMap<>();
-        for (ActorHost host : table.hosts()) {
+        for (PlacedHost host : table.hosts()) {
             Host message = message(host);
             for (String type : host.actorTypes()) {
                 entries.computeIfAbsent(type, first -> PlacementTable.newBuilder())
@@ -84,7 +84,7 @@ final class PlacementMessages {
         return PlacementOrder.newBuilder().setOperation(operation).setVersion(version);
     }
 
-    private static Host message(ActorHost host) {
+    private static Host message(PlacedHost host) {
         return Host.newBuilder()
                 .setName(host.name())
                 .setPort(host.port())
@@ -96,7 +96,7 @@ final class PlacementMessages {
                 .build();
     }
 
-    static List<AssignedHost> assignedHosts(Collection<ActorHost> hosts) {
+    static List<AssignedHost> assignedHosts(Collection<PlacedHost> hosts) {
         return hosts.stream()
                 .map(host -> AssignedHost.newBuilder()
                         .setName(host.name())

@@ -1,6 +1,6 @@
 package dev.inlay.controlplane.placement;
 
-import dev.inlay.metrics.ProgramMetrics;
+import dev.inlay.internal.network.metrics.ProgramMetrics;
 
 /** The gauges of placement, with Dapr's names. Thread-safe. */
 final class PlacementMetrics {

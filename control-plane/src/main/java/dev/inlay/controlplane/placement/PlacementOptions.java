@@ -3,9 +3,9 @@ package dev.inlay.controlplane.placement;
 import dev.inlay.controlplane.flag.CommandLine;
 import dev.inlay.controlplane.flag.Role;
 import dev.inlay.controlplane.process.EnvironmentVariables;
-import dev.inlay.controlplane.process.StartupException;
+import dev.inlay.controlplane.process.RoleStartException;
+import dev.inlay.internal.time.Durations;
 import dev.inlay.process.flag.ParsedFlags;
-import dev.inlay.time.Durations;
 import java.net.InetSocketAddress;
 import java.time.Duration;
 import java.util.List;
@@ -33,7 +33,7 @@ record PlacementOptions(
     private static final Duration MIN_KEEP_ALIVE = Duration.ofSeconds(1);
     private static final Duration MAX_KEEP_ALIVE = Duration.ofSeconds(10);
 
-    /** @throws StartupException if a flag is invalid */
+    /** @throws RoleStartException if a flag is invalid */
     static PlacementOptions of(CommandLine line, EnvironmentVariables environment) {
         ParsedFlags flags = line.flags(Role.PLACEMENT);
         String mode = flags.text("mode");
@@ -82,7 +82,7 @@ record PlacementOptions(
         return value;
     }
 
-    private static StartupException invalid(String reason) {
-        return new StartupException(Role.PLACEMENT.scope(), reason);
+    private static RoleStartException invalid(String reason) {
+        return new RoleStartException(Role.PLACEMENT.scope(), reason);
     }
 }

@@ -3,14 +3,14 @@ package dev.inlay.controlplane.placement;
 import dev.inlay.controlplane.identity.CallerIdentity;
 import dev.inlay.controlplane.identity.RoleIdentity;
 import dev.inlay.controlplane.kubernetes.LeaderElection;
-import dev.inlay.controlplane.process.LifecyclePhases;
-import dev.inlay.controlplane.process.Readiness;
+import dev.inlay.controlplane.process.ProcessPhases;
+import dev.inlay.controlplane.process.ProcessReadiness;
 import dev.inlay.controlplane.process.ServerStart;
 import dev.inlay.error.AddressUnavailableException;
-import dev.inlay.identity.IdentityTls;
-import dev.inlay.identity.PeerMatchers;
-import dev.inlay.peer.GrpcServer;
-import dev.inlay.telemetry.GrpcCallListener;
+import dev.inlay.internal.network.identity.IdentityTls;
+import dev.inlay.internal.network.identity.PeerMatchers;
+import dev.inlay.internal.network.peer.GrpcServer;
+import dev.inlay.internal.telemetry.GrpcCallListener;
 import dev.inlay.time.TimeSource;
 import io.grpc.InsecureServerCredentials;
 import io.grpc.ServerCredentials;
@@ -43,7 +43,7 @@ final class PlacementServer implements SmartLifecycle {
     private final ConnectedHosts hosts;
     private final @Nullable RoleIdentity identity;
     private final @Nullable LeaderElection election;
-    private final Readiness.Condition condition;
+    private final ProcessReadiness.Condition condition;
     private final LoopResources loops;
     private final TimeSource time;
     private @Nullable GrpcServer server;
@@ -60,7 +60,7 @@ final class PlacementServer implements SmartLifecycle {
             ConnectedHosts hosts,
             @Nullable RoleIdentity identity,
             @Nullable LeaderElection election,
-            Readiness readiness,
+            ProcessReadiness readiness,
             LoopResources loops,
             TimeSource time) {
         this.options = options;
@@ -146,6 +146,6 @@ final class PlacementServer implements SmartLifecycle {
 
     @Override
     public int getPhase() {
-        return LifecyclePhases.ROLES;
+        return ProcessPhases.ROLES;
     }
 }

@@ -21,7 +21,7 @@ final class PlacementService extends PlacementGrpc.PlacementImplBase {
     public StreamObserver<Host> reportDaprStatus(StreamObserver<PlacementOrder> orders) {
         return new HostStream<>(hosts, orders) {
             @Override
-            ActorHost host(Host message) {
+            PlacedHost host(Host message) {
                 return PlacementMessages.host(message);
             }
 
@@ -34,12 +34,12 @@ final class PlacementService extends PlacementGrpc.PlacementImplBase {
             }
 
             @Override
-            void join(ConnectedNamespace namespace, ActorHost host, Host message) {
+            void join(ConnectedNamespace namespace, PlacedHost host, Host message) {
                 namespace.join(id, host, orders);
             }
 
             @Override
-            void receive(ConnectedNamespace namespace, ActorHost host, Host message) {
+            void receive(ConnectedNamespace namespace, PlacedHost host, Host message) {
                 namespace.receive(
                         id,
                         host,

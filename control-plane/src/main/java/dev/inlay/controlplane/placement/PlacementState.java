@@ -24,7 +24,7 @@ final class PlacementState {
         });
     }
 
-    private static String json(Map<String, HostTable> tables) {
+    private static String json(Map<String, PlacementHosts> tables) {
         ObjectNode state = JsonNodeFactory.instance.objectNode();
         if (!tables.isEmpty()) {
             ObjectNode namespaces = state.putObject("tables");
@@ -33,17 +33,17 @@ final class PlacementState {
         return state.toString();
     }
 
-    private static void write(HostTable table, ObjectNode out) {
+    private static void write(PlacementHosts table, ObjectNode out) {
         if (!table.hosts().isEmpty()) {
             ArrayNode hosts = out.putArray("hosts");
             table.hosts().stream()
-                    .sorted(Comparator.comparing(ActorHost::name))
+                    .sorted(Comparator.comparing(PlacedHost::name))
                     .forEach(host -> write(host, hosts.addObject()));
         }
         putNumber(out, "version", table.version());
     }
 
-    private static void write(ActorHost host, ObjectNode out) {
+    private static void write(PlacedHost host, ObjectNode out) {
         putText(out, "name", host.name());
         putNumber(out, "port", host.port());
         host.actorTypes().forEach(out.putArray("entities")::add);

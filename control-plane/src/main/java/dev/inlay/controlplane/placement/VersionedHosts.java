@@ -30,13 +30,13 @@ final class VersionedHosts {
     private final OrderSink orders;
     private final PlacementTimes times;
     private final Map<Long, Member> members = new LinkedHashMap<>();
-    private HostTable table = HostTable.EMPTY;
+    private PlacementHosts table = PlacementHosts.EMPTY;
     private long nextTableAt;
     private long nextReleaseAt;
     private long releasedChanges;
 
     private static final class Member {
-        ActorHost host;
+        PlacedHost host;
         long sent = -1;
         /** Version 0 has no hosts and needs no acknowledgement. */
         long acknowledged;
@@ -44,7 +44,7 @@ final class VersionedHosts {
         long deadline = NEVER;
         List<EarlierRing> earlier = List.of();
 
-        Member(ActorHost host) {
+        Member(PlacedHost host) {
             this.host = host;
         }
     }
@@ -56,13 +56,13 @@ final class VersionedHosts {
         this.times = times;
     }
 
-    void join(long stream, ActorHost host) {
+    void join(long stream, PlacedHost host) {
         members.put(stream, new Member(host));
         registry.put(stream, host);
     }
 
     /** @param acknowledged the highest version that the host follows; 0 for none */
-    void receive(long stream, ActorHost host, long acknowledged, long now) {
+    void receive(long stream, PlacedHost host, long acknowledged, long now) {
         Member member = members.get(stream);
         if (member == null) {
             return;
@@ -146,7 +146,7 @@ final class VersionedHosts {
         if (receivers.isEmpty()) {
             return;
         }
-        Map<HostTable, Set<String>> earlier = claims.earlierThan(table);
+        Map<PlacementHosts, Set<String>> earlier = claims.earlierThan(table);
         receivers.forEach((stream, member) -> {
             member.sent = table.version();
             if (member.sent > member.acknowledged) {
@@ -166,7 +166,7 @@ final class VersionedHosts {
         if (!isReleasePending()) {
             return;
         }
-        Map<HostTable, Set<String>> earlier = claims.earlierThan(table);
+        Map<PlacementHosts, Set<String>> earlier = claims.earlierThan(table);
         if (now < nextReleaseAt && !earlier.isEmpty()) {
             return;
         }

@@ -19,7 +19,7 @@ final class VersionedPlacementService extends VersionedPlacementGrpc.VersionedPl
     public StreamObserver<HostStatus> join(StreamObserver<PlacementMessage> messages) {
         return new HostStream<>(hosts, messages) {
             @Override
-            ActorHost host(HostStatus message) {
+            PlacedHost host(HostStatus message) {
                 return PlacementMessages.host(message);
             }
 
@@ -32,12 +32,12 @@ final class VersionedPlacementService extends VersionedPlacementGrpc.VersionedPl
             }
 
             @Override
-            void join(ConnectedNamespace namespace, ActorHost host, HostStatus message) {
+            void join(ConnectedNamespace namespace, PlacedHost host, HostStatus message) {
                 namespace.joinVersioned(id, host, message.getRenewal(), messages);
             }
 
             @Override
-            void receive(ConnectedNamespace namespace, ActorHost host, HostStatus message) {
+            void receive(ConnectedNamespace namespace, PlacedHost host, HostStatus message) {
                 namespace.receiveStatus(id, host, message.getAcknowledgedVersion(), message.getRenewal());
                 if (message.hasDraining()) {
                     namespace.receiveDraining(id, host, message.getDraining());

@@ -12,7 +12,7 @@ import reactor.netty.resources.LoopResources;
  * Serves {@code GET /healthz}: 200 if the process is ready, else 503, without a body. Roles can add what they publish
  * about their state.
  */
-public final class HealthzServer extends HttpEndpoint {
+public final class HealthzServer extends PlainHttpServer {
 
     /**
      * A resource that a role adds.
@@ -26,17 +26,17 @@ public final class HealthzServer extends HttpEndpoint {
     private static final int FAILED = 500;
     private static final int UNAVAILABLE = 503;
 
-    public HealthzServer(InetSocketAddress listen, Readiness readiness, List<Resource> resources, LoopResources loops) {
+    public HealthzServer(InetSocketAddress listen, ProcessReadiness readiness, List<Resource> resources, LoopResources loops) {
         super(
                 "dapr.healthz",
                 "/healthz",
                 listen,
-                LifecyclePhases.OBSERVABILITY,
+                ProcessPhases.OBSERVABILITY,
                 routes -> addRoutes(routes, readiness, resources),
                 loops);
     }
 
-    private static void addRoutes(HttpServerRoutes routes, Readiness readiness, List<Resource> resources) {
+    private static void addRoutes(HttpServerRoutes routes, ProcessReadiness readiness, List<Resource> resources) {
         routes.get("/healthz", (request, response) -> response.status(readiness.isReady() ? OK : UNAVAILABLE)
                 .header("Content-Length", "0")
                 .send());

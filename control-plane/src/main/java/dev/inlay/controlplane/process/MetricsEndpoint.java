@@ -1,7 +1,7 @@
 package dev.inlay.controlplane.process;
 
-import dev.inlay.metrics.MetricsServer;
-import dev.inlay.metrics.ProgramMetrics;
+import dev.inlay.internal.network.metrics.MetricsServer;
+import dev.inlay.internal.network.metrics.ProgramMetrics;
 import java.net.InetSocketAddress;
 import org.springframework.context.SmartLifecycle;
 import reactor.netty.resources.LoopResources;
@@ -44,6 +44,6 @@ public final class MetricsEndpoint implements SmartLifecycle {
 
     @Override
     public int getPhase() {
-        return LifecyclePhases.OBSERVABILITY;
+        return ProcessPhases.OBSERVABILITY;
     }
 }

@@ -1,8 +1,8 @@
 package dev.inlay.controlplane.scheduler;
 
 import dev.inlay.controlplane.identity.CallerIdentity;
-import dev.inlay.identity.SpiffeId;
-import dev.inlay.internal.actor.InternalActorTypes;
+import dev.inlay.internal.identity.SpiffeId;
+import dev.inlay.internal.placement.InternalActorTypes;
 import dev.inlay.protocol.internal.scheduler.JobMetadata;
 import dev.inlay.protocol.internal.scheduler.WatchJobsRequestInitial;
 import io.grpc.Status;

@@ -1,15 +1,18 @@
 package dev.inlay.controlplane.scheduler;
 
 import com.google.protobuf.Any;
-import dev.inlay.job.internal.delivery.Delivery;
-import dev.inlay.job.internal.delivery.Limit;
-import dev.inlay.job.internal.delivery.MethodOffer;
-import dev.inlay.job.internal.delivery.Outlet;
-import dev.inlay.job.internal.delivery.Subscription;
-import dev.inlay.job.internal.delivery.TriggerLoop;
-import dev.inlay.job.internal.trigger.JobKeys;
-import dev.inlay.job.internal.trigger.JobTimes;
-import dev.inlay.job.remote.internal.ExtraFields;
+import dev.inlay.internal.job.model.ExtraFields;
+import dev.inlay.internal.job.model.JobKeys;
+import dev.inlay.internal.job.model.JobTimes;
+import dev.inlay.internal.job.model.MethodOffer;
+import dev.inlay.internal.job.trigger.Limit;
+import dev.inlay.internal.job.trigger.Outlet;
+import dev.inlay.internal.job.trigger.TriggerDelivery;
+import dev.inlay.internal.job.trigger.TriggerLoop;
+import dev.inlay.internal.job.trigger.TriggerSubscription;
+import dev.inlay.internal.schedule.JobKey;
+import dev.inlay.internal.schedule.JobNames;
+import dev.inlay.internal.schedule.JobTarget;
 import dev.inlay.protocol.internal.scheduler.ConcurrencyLimit;
 import dev.inlay.protocol.internal.scheduler.JobTargetType;
 import dev.inlay.protocol.internal.scheduler.NamedJob;
@@ -17,9 +20,6 @@ import dev.inlay.protocol.internal.scheduler.WatchJobsRequest;
 import dev.inlay.protocol.internal.scheduler.WatchJobsRequestInitial;
 import dev.inlay.protocol.internal.scheduler.WatchJobsRequestResult;
 import dev.inlay.protocol.internal.scheduler.WatchJobsResponse;
-import dev.inlay.scheduler.JobKey;
-import dev.inlay.scheduler.JobNames;
-import dev.inlay.scheduler.JobTarget;
 import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
 import io.grpc.stub.ServerCallStreamObserver;
@@ -85,7 +85,7 @@ final class AppStream implements StreamObserver<WatchJobsRequest>, Outlet {
         }
     }
 
-    private Subscription subscription(WatchJobsRequest request) {
+    private TriggerSubscription subscription(WatchJobsRequest request) {
         if (isShuttingDown.getAsBoolean()) {
             throw SchedulerService.shuttingDown();
         }
@@ -103,7 +103,7 @@ final class AppStream implements StreamObserver<WatchJobsRequest>, Outlet {
                 .filter(limit -> limit.hasActor() && limit.getMaxConcurrent() > 0)
                 .map(limit -> limit(initial.getNamespace(), limit))
                 .toList();
-        return new Subscription(targets, limits, ExtraFields.instanceOf(request))
+        return new TriggerSubscription(targets, limits, ExtraFields.instanceOf(request))
                 .withMethods(JobKeys.appTarget(initial.getNamespace(), initial.getAppId()), methods(request));
     }
 
@@ -179,7 +179,7 @@ final class AppStream implements StreamObserver<WatchJobsRequest>, Outlet {
     }
 
     @Override
-    public void send(Delivery delivery, Any data) {
+    public void send(TriggerDelivery delivery, Any data) {
         NamedJob job = delivery.trigger().job();
         WatchJobsResponse.Builder response = WatchJobsResponse.newBuilder()
                 .setName(job.getName())

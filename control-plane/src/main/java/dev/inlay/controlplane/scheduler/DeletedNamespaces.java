@@ -1,9 +1,9 @@
 package dev.inlay.controlplane.scheduler;
 
-import dev.inlay.job.internal.store.JobStore;
-import dev.inlay.job.internal.store.KeyRange;
-import dev.inlay.job.internal.store.SchedulerDocuments;
-import dev.inlay.job.internal.trigger.JobKeys;
+import dev.inlay.internal.job.model.JobKeys;
+import dev.inlay.internal.job.model.KeyRange;
+import dev.inlay.internal.job.model.SchedulerDocuments;
+import dev.inlay.internal.job.store.JobStore;
 import io.fabric8.kubernetes.api.model.Namespace;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.informers.ResourceEventHandler;

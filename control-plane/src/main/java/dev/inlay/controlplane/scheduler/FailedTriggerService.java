@@ -1,11 +1,11 @@
 package dev.inlay.controlplane.scheduler;
 
-import dev.inlay.job.internal.store.FailedTriggerStore;
-import dev.inlay.job.internal.trigger.JobKeys;
-import dev.inlay.job.remote.internal.FailedTriggerMethods;
-import dev.inlay.job.remote.internal.FailedTriggerMethods.Item;
-import dev.inlay.job.remote.internal.FailedTriggerMethods.Reply;
-import dev.inlay.job.remote.internal.FailedTriggerMethods.Request;
+import dev.inlay.internal.job.model.JobKeys;
+import dev.inlay.internal.job.store.FailedTriggerStore;
+import dev.inlay.internal.network.scheduler.FailedTriggerMethods;
+import dev.inlay.internal.network.scheduler.FailedTriggerMethods.Item;
+import dev.inlay.internal.network.scheduler.FailedTriggerMethods.Reply;
+import dev.inlay.internal.network.scheduler.FailedTriggerMethods.Request;
 import dev.inlay.time.TimeSource;
 import io.grpc.BindableService;
 import io.grpc.ServerCallHandler;

@@ -1,15 +1,15 @@
 package dev.inlay.controlplane.scheduler;
 
-import dev.inlay.job.internal.control.ApplicationStore;
-import dev.inlay.job.internal.control.ControlCall;
-import dev.inlay.job.internal.delivery.TriggerLoop;
-import dev.inlay.job.internal.store.JobStore;
-import dev.inlay.job.internal.store.SchedulerDocuments;
-import dev.inlay.job.internal.trigger.JobKeys;
-import dev.inlay.job.remote.internal.ControlMethods;
-import dev.inlay.scheduler.JobKey;
-import dev.inlay.scheduler.JobNames;
-import dev.inlay.scheduler.JobTarget;
+import dev.inlay.internal.job.control.ApplicationStore;
+import dev.inlay.internal.job.control.ControlCall;
+import dev.inlay.internal.job.model.JobKeys;
+import dev.inlay.internal.job.model.SchedulerDocuments;
+import dev.inlay.internal.job.store.JobStore;
+import dev.inlay.internal.job.trigger.TriggerLoop;
+import dev.inlay.internal.network.scheduler.ControlMethods;
+import dev.inlay.internal.schedule.JobKey;
+import dev.inlay.internal.schedule.JobNames;
+import dev.inlay.internal.schedule.JobTarget;
 import dev.inlay.time.TimeSource;
 import io.grpc.BindableService;
 import io.grpc.ServerServiceDefinition;

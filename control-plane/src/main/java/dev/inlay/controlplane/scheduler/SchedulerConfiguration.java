@@ -9,10 +9,10 @@ import dev.inlay.controlplane.kubernetes.KubernetesClients;
 import dev.inlay.controlplane.kubernetes.TrustBundleConfigMap;
 import dev.inlay.controlplane.process.EnvironmentVariables;
 import dev.inlay.controlplane.process.ProcessExit;
-import dev.inlay.controlplane.process.Readiness;
-import dev.inlay.controlplane.process.StartupException;
+import dev.inlay.controlplane.process.ProcessReadiness;
+import dev.inlay.controlplane.process.RoleStartException;
 import dev.inlay.controlplane.scheduler.admin.AdministrationServer;
-import dev.inlay.metrics.ProgramMetrics;
+import dev.inlay.internal.network.metrics.ProgramMetrics;
 import dev.inlay.time.TimeSource;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import org.springframework.beans.factory.ObjectProvider;
@@ -43,7 +43,7 @@ class SchedulerConfiguration {
     AdministrationServer administrationServer(SchedulerOptions options, EnvironmentVariables environment) {
         String port = environment.getOrDefault("INLAY_SCHEDULER_ADMIN_PORT", "0");
         if (!port.matches("\\d{1,5}") || Integer.parseInt(port) > 65_535) {
-            throw new StartupException(
+            throw new RoleStartException(
                     Role.SCHEDULER.scope(),
                     "INLAY_SCHEDULER_ADMIN_PORT is '" + port + "' (expected: a port, or 0 for none)");
         }
@@ -57,7 +57,7 @@ class SchedulerConfiguration {
             ObjectProvider<RoleIdentityFactory> identities,
             ObjectProvider<KubernetesClient> kubernetes,
             EnvironmentVariables environment,
-            Readiness readiness,
+            ProcessReadiness readiness,
             ProcessExit exit,
             ProgramMetrics metrics,
             LoopResources loops,
@@ -87,7 +87,7 @@ class SchedulerConfiguration {
                     loops,
                     time);
         } catch (IllegalArgumentException e) {
-            throw new StartupException(Role.SCHEDULER.scope(), "--database-url: " + e.getMessage(), e);
+            throw new RoleStartException(Role.SCHEDULER.scope(), "--database-url: " + e.getMessage(), e);
         }
     }
 }

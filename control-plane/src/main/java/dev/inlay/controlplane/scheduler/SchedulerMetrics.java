@@ -1,11 +1,11 @@
 package dev.inlay.controlplane.scheduler;
 
-import dev.inlay.job.internal.delivery.Delivery;
-import dev.inlay.job.internal.delivery.Dispatcher;
-import dev.inlay.job.internal.delivery.LimitUsage;
-import dev.inlay.job.internal.delivery.TriggerListener;
-import dev.inlay.job.internal.trigger.JobKeys;
-import dev.inlay.metrics.ProgramMetrics;
+import dev.inlay.internal.job.model.JobKeys;
+import dev.inlay.internal.job.trigger.LimitUsage;
+import dev.inlay.internal.job.trigger.TriggerDelivery;
+import dev.inlay.internal.job.trigger.TriggerDispatcher;
+import dev.inlay.internal.job.trigger.TriggerListener;
+import dev.inlay.internal.network.metrics.ProgramMetrics;
 import java.time.Duration;
 
 /** The metrics of the scheduler, with Dapr's names. Thread-safe. */
@@ -86,7 +86,7 @@ final class SchedulerMetrics implements TriggerListener {
     }
 
     @Override
-    public void finished(Delivery delivery, boolean succeeded, Duration time) {
+    public void finished(TriggerDelivery delivery, boolean succeeded, Duration time) {
         String type = type(delivery.trigger().target());
         (succeeded ? triggered : failed).increment(type);
         latency.record((double) time.toMillis(), type);
@@ -103,7 +103,7 @@ final class SchedulerMetrics implements TriggerListener {
     }
 
     /** Updates the levels. */
-    void sample(Dispatcher dispatcher) {
+    void sample(TriggerDispatcher dispatcher) {
         connected.set(dispatcher.streams());
         for (LimitUsage usage : dispatcher.limitUsage()) {
             String label = label(usage.target(), usage.concurrencyKey());

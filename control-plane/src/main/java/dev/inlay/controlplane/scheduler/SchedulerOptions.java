@@ -3,8 +3,8 @@ package dev.inlay.controlplane.scheduler;
 import dev.inlay.controlplane.flag.CommandLine;
 import dev.inlay.controlplane.flag.Role;
 import dev.inlay.controlplane.process.EnvironmentVariables;
-import dev.inlay.controlplane.process.StartupException;
-import dev.inlay.peer.HostAddress;
+import dev.inlay.controlplane.process.RoleStartException;
+import dev.inlay.internal.peer.HostAddress;
 import dev.inlay.process.flag.ParsedFlags;
 import java.io.IOException;
 import java.net.InetSocketAddress;
@@ -36,7 +36,7 @@ record SchedulerOptions(
     private static final List<String> ETCD_CLIENT =
             List.of("etcd-client-endpoints", "etcd-client-username", "etcd-client-password");
 
-    /** @throws StartupException if a flag is invalid */
+    /** @throws RoleStartException if a flag is invalid */
     static SchedulerOptions of(CommandLine line, EnvironmentVariables environment) {
         ParsedFlags flags = line.flags(Role.SCHEDULER);
         String mode = flags.text("mode");
@@ -83,7 +83,7 @@ record SchedulerOptions(
         try {
             return Files.createDirectories(folder).resolve(FILE);
         } catch (IOException e) {
-            throw new StartupException(
+            throw new RoleStartException(
                     Role.SCHEDULER.scope(),
                     "the folder " + folder + " cannot be created: " + e
                             + " (expected: --etcd-data-dir with a folder that this user can write, or --database-url)",
@@ -101,8 +101,8 @@ record SchedulerOptions(
         return credentials;
     }
 
-    private static StartupException invalid(String reason) {
-        return new StartupException(Role.SCHEDULER.scope(), reason);
+    private static RoleStartException invalid(String reason) {
+        return new RoleStartException(Role.SCHEDULER.scope(), reason);
     }
 
     /** Without the credentials. */

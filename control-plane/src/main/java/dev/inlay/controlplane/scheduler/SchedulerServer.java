@@ -3,22 +3,22 @@ package dev.inlay.controlplane.scheduler;
 import dev.inlay.controlplane.flag.Role;
 import dev.inlay.controlplane.identity.CallerIdentity;
 import dev.inlay.controlplane.identity.RoleIdentity;
-import dev.inlay.controlplane.process.LifecyclePhases;
 import dev.inlay.controlplane.process.ProcessExit;
-import dev.inlay.controlplane.process.Readiness;
+import dev.inlay.controlplane.process.ProcessPhases;
+import dev.inlay.controlplane.process.ProcessReadiness;
 import dev.inlay.controlplane.process.ServerStart;
 import dev.inlay.controlplane.scheduler.store.JdbcJobStore;
 import dev.inlay.error.AddressUnavailableException;
-import dev.inlay.identity.IdentityTls;
-import dev.inlay.identity.PeerMatchers;
+import dev.inlay.internal.job.model.JobKeys;
+import dev.inlay.internal.job.model.JobTimes;
+import dev.inlay.internal.job.trigger.DatabaseClock;
+import dev.inlay.internal.job.trigger.ReplicaRegistration;
+import dev.inlay.internal.job.trigger.TriggerLoop;
+import dev.inlay.internal.network.identity.IdentityTls;
+import dev.inlay.internal.network.identity.PeerMatchers;
+import dev.inlay.internal.network.peer.GrpcServer;
 import dev.inlay.internal.sql.ExpiryCleanup;
-import dev.inlay.job.internal.delivery.TriggerLoop;
-import dev.inlay.job.internal.replica.DatabaseClock;
-import dev.inlay.job.internal.replica.Membership;
-import dev.inlay.job.internal.trigger.JobKeys;
-import dev.inlay.job.internal.trigger.JobTimes;
-import dev.inlay.peer.GrpcServer;
-import dev.inlay.telemetry.GrpcCallListener;
+import dev.inlay.internal.telemetry.GrpcCallListener;
 import dev.inlay.time.TimeSource;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.grpc.InsecureServerCredentials;
@@ -72,7 +72,7 @@ final class SchedulerServer implements SmartLifecycle {
     private final SchedulerLimits limits =
             SchedulerLimits.ofHeap(Runtime.getRuntime().maxMemory());
     private final TriggerLoop triggers;
-    private final Membership membership;
+    private final ReplicaRegistration membership;
     private final SchedulerService service;
     private final FailedTriggerService failedTriggers;
     private final JobControlService control;
@@ -91,7 +91,7 @@ final class SchedulerServer implements SmartLifecycle {
             SchedulerOptions options,
             @Nullable RoleIdentity identity,
             @Nullable KubernetesClient kubernetes,
-            Readiness readiness,
+            ProcessReadiness readiness,
             ProcessExit exit,
             SchedulerMetrics metrics,
             LoopResources loops,
@@ -105,13 +105,13 @@ final class SchedulerServer implements SmartLifecycle {
         this.time = time;
         this.clock = store.clock(time);
         this.triggers = new TriggerLoop(store, times, metrics, limits.claimed(), limits.sent(), thread, clock.time());
-        Readiness.Condition database = readiness.condition("the scheduler's database");
-        this.membership = new Membership(
+        ProcessReadiness.Condition database = readiness.condition("the scheduler's database");
+        this.membership = new ReplicaRegistration(
                 store,
                 triggers,
                 options.id(),
                 options.address(),
-                new Membership.Availability(database::met, database::notMet),
+                new ReplicaRegistration.Availability(database::met, database::notMet),
                 () -> exit.fail(
                         Role.SCHEDULER.scope(),
                         "another scheduler uses the same database with the id " + options.id()
@@ -221,6 +221,6 @@ final class SchedulerServer implements SmartLifecycle {
 
     @Override
     public int getPhase() {
-        return LifecyclePhases.ROLES;
+        return ProcessPhases.ROLES;
     }
 }

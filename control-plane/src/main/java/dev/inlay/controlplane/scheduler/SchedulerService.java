@@ -1,14 +1,14 @@
 package dev.inlay.controlplane.scheduler;
 
 import com.google.protobuf.Message;
+import dev.inlay.internal.job.model.JobKeys;
+import dev.inlay.internal.job.model.JobTimes;
+import dev.inlay.internal.job.store.JobStore;
+import dev.inlay.internal.job.store.ListTooLongException;
+import dev.inlay.internal.job.store.StoreException;
+import dev.inlay.internal.job.trigger.JobCreation;
+import dev.inlay.internal.job.trigger.TriggerLoop;
 import dev.inlay.internal.memory.MemoryBudget;
-import dev.inlay.job.internal.delivery.JobCreation;
-import dev.inlay.job.internal.delivery.TriggerLoop;
-import dev.inlay.job.internal.store.JobStore;
-import dev.inlay.job.internal.store.ListTooLongException;
-import dev.inlay.job.internal.store.StoreException;
-import dev.inlay.job.internal.trigger.JobKeys;
-import dev.inlay.job.internal.trigger.JobTimes;
 import dev.inlay.protocol.internal.scheduler.DeleteByMetadataRequest;
 import dev.inlay.protocol.internal.scheduler.DeleteByMetadataResponse;
 import dev.inlay.protocol.internal.scheduler.DeleteByNamePrefixRequest;

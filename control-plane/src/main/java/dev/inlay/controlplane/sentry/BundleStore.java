@@ -6,7 +6,7 @@ interface BundleStore {
     /**
      * Reads the stored bundle. Missing parts are omitted.
      *
-     * @throws dev.inlay.controlplane.process.StartupException if it cannot be read, which is different from an empty
+     * @throws dev.inlay.controlplane.process.RoleStartException if it cannot be read, which is different from an empty
      *     bundle
      */
     StoredBundle read();
@@ -16,7 +16,7 @@ interface BundleStore {
      * not changed since this store last read it.
      *
      * @return false if another process has changed the bundle since then; the bundle is not changed in that case
-     * @throws dev.inlay.controlplane.process.StartupException if it cannot be written
+     * @throws dev.inlay.controlplane.process.RoleStartException if it cannot be written
      */
     boolean write(StoredBundle bundle);
 

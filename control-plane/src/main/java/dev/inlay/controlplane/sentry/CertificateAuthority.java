@@ -1,12 +1,12 @@
 package dev.inlay.controlplane.sentry;
 
-import dev.inlay.controlplane.process.StartupException;
+import dev.inlay.controlplane.process.RoleStartException;
 import dev.inlay.controlplane.sentry.RootRotation.Phase;
 import dev.inlay.controlplane.sentry.StoredBundle.Part;
-import dev.inlay.identity.Pem;
-import dev.inlay.identity.TrustAnchors;
 import dev.inlay.internal.format.NewerFormatException;
-import dev.inlay.metrics.ProgramMetrics;
+import dev.inlay.internal.identity.Pem;
+import dev.inlay.internal.network.identity.TrustAnchors;
+import dev.inlay.internal.network.metrics.ProgramMetrics;
 import dev.inlay.time.TimeSource;
 import java.security.cert.X509Certificate;
 import java.util.List;
@@ -72,7 +72,7 @@ final class CertificateAuthority implements TrustAnchors {
     /**
      * Loads the credentials. Only this method creates new ones, and only if none are stored.
      *
-     * @throws StartupException if the stored credentials are invalid
+     * @throws RoleStartException if the stored credentials are invalid
      */
     synchronized void open() {
         for (int attempt = 0; attempt < MAX_ATTEMPTS; attempt++) {
@@ -86,7 +86,7 @@ final class CertificateAuthority implements TrustAnchors {
                 return;
             }
         }
-        throw new StartupException(
+        throw new RoleStartException(
                 SentryLogScopes.CA,
                 store.location() + " is changed by another process at each attempt (expected: only sentry changes it)");
     }
@@ -95,7 +95,7 @@ final class CertificateAuthority implements TrustAnchors {
         try {
             RootRotation.checkVersion(found, store.nameOf(Part.ROTATION) + " in " + store.location());
         } catch (NewerFormatException e) {
-            throw new StartupException(SentryLogScopes.CA, String.valueOf(e.getMessage()), e);
+            throw new RoleStartException(SentryLogScopes.CA, String.valueOf(e.getMessage()), e);
         }
     }
 
@@ -113,9 +113,9 @@ final class CertificateAuthority implements TrustAnchors {
         return jwtKeys == null ? complete : jwtKeys.addMissingKeys(complete);
     }
 
-    private StartupException incomplete(StoredBundle found) {
+    private RoleStartException incomplete(StoredBundle found) {
         String missing = found.missingParts().stream().map(store::nameOf).collect(Collectors.joining(" and "));
-        return new StartupException(
+        return new RoleStartException(
                 SentryLogScopes.SENTRY,
                 "the credentials in " + store.location() + " are incomplete: " + missing
                         + " is missing (expected: the matching part from a backup; if all parts are missing, new"
@@ -131,7 +131,7 @@ final class CertificateAuthority implements TrustAnchors {
                     time.now());
             return new Loaded(bundle, credentials, jwtKeys == null ? null : jwtKeys.signer(bundle));
         } catch (IllegalArgumentException e) {
-            throw new StartupException(
+            throw new RoleStartException(
                     SentryLogScopes.SENTRY,
                     "error creating CA: failed to verify CA bundle: " + e.getMessage() + " (expected in "
                             + store.location()
@@ -163,7 +163,7 @@ final class CertificateAuthority implements TrustAnchors {
      * ignored with one warning. If the store has been emptied, the current credentials are written back, because all
      * valid certificates depend on them.
      *
-     * @throws StartupException if the store cannot be read
+     * @throws RoleStartException if the store cannot be read
      */
     synchronized void reload() {
         StoredBundle found = store.read();
@@ -181,7 +181,7 @@ final class CertificateAuthority implements TrustAnchors {
                 Loaded next = load(found);
                 SENTRY.warn("The stored issuer credentials have changed and are now used");
                 use(next);
-            } catch (StartupException e) {
+            } catch (RoleStartException e) {
                 reject(String.valueOf(e.getMessage()));
                 return;
             }

@@ -1,6 +1,6 @@
 package dev.inlay.controlplane.sentry;
 
-import dev.inlay.identity.SpiffeId;
+import dev.inlay.internal.identity.SpiffeId;
 import java.io.IOException;
 import java.math.BigInteger;
 import java.security.GeneralSecurityException;

@@ -2,7 +2,7 @@ package dev.inlay.controlplane.sentry;
 
 import com.fasterxml.jackson.core.type.TypeReference;
 import com.fasterxml.jackson.databind.ObjectMapper;
-import dev.inlay.controlplane.process.StartupException;
+import dev.inlay.controlplane.process.RoleStartException;
 import dev.inlay.controlplane.sentry.StoredBundle.Part;
 import dev.inlay.internal.file.TextFiles;
 import dev.inlay.internal.format.NewerFormatException;
@@ -86,7 +86,7 @@ final class FileBundleStore implements BundleStore {
             } catch (NoSuchFileException missing) {
                 // A missing file is a missing part.
             } catch (IOException e) {
-                throw new StartupException(
+                throw new RoleStartException(
                         SentryLogScopes.CA,
                         "the file " + file + " cannot be read: " + e + " (expected: a file that this"
                                 + " user may read)",
@@ -99,7 +99,7 @@ final class FileBundleStore implements BundleStore {
     @Override
     public synchronized boolean write(StoredBundle bundle) {
         if (!Files.isDirectory(folder)) {
-            throw new StartupException(
+            throw new RoleStartException(
                     SentryLogScopes.CA,
                     "the folder " + folder + " for the issuer credentials does not exist (expected:"
                             + " --issuer-credentials with an existing folder)");
@@ -132,7 +132,7 @@ final class FileBundleStore implements BundleStore {
                 completeJournal();
                 return lock.isValid() && action.run();
             } catch (IOException e) {
-                throw new StartupException(
+                throw new RoleStartException(
                         SentryLogScopes.CA,
                         "failed to write the credentials in " + folder + ": " + e
                                 + " (expected: a folder that this user may write to)",
@@ -149,7 +149,7 @@ final class FileBundleStore implements BundleStore {
         try {
             NewerFormatException.checkDocument(journal.toString(), JSON.readValue(json, Object.class), JOURNAL_VERSION);
         } catch (NewerFormatException e) {
-            throw new StartupException(SentryLogScopes.CA, String.valueOf(e.getMessage()), e);
+            throw new RoleStartException(SentryLogScopes.CA, String.valueOf(e.getMessage()), e);
         }
         Map<Part, String> parts = JSON.readValue(json, new TypeReference<>() {});
         for (Map.Entry<Part, Path> file : files.entrySet()) {

@@ -1,9 +1,9 @@
 package dev.inlay.controlplane.sentry;
 
-import dev.inlay.identity.CertificateChainValidator;
-import dev.inlay.identity.Pem;
-import dev.inlay.identity.SpiffeId;
-import dev.inlay.identity.internal.Keys;
+import dev.inlay.internal.identity.Pem;
+import dev.inlay.internal.identity.SpiffeId;
+import dev.inlay.internal.network.identity.CertificateChainValidator;
+import dev.inlay.internal.network.identity.Keys;
 import java.security.GeneralSecurityException;
 import java.security.PrivateKey;
 import java.security.PublicKey;

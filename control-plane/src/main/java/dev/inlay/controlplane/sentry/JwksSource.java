@@ -3,10 +3,10 @@ package dev.inlay.controlplane.sentry;
 import com.nimbusds.jose.jwk.JWK;
 import com.nimbusds.jose.jwk.JWKSet;
 import com.nimbusds.jose.util.DefaultResourceRetriever;
-import dev.inlay.controlplane.process.StartupException;
-import dev.inlay.identity.Pem;
+import dev.inlay.controlplane.process.RoleStartException;
 import dev.inlay.internal.file.TextFiles;
-import dev.inlay.time.Durations;
+import dev.inlay.internal.identity.Pem;
+import dev.inlay.internal.time.Durations;
 import dev.inlay.time.TimeSource;
 import java.io.IOException;
 import java.net.URI;
@@ -41,7 +41,7 @@ interface JwksSource {
     /**
      * Creates the source that the options define.
      *
-     * @throws StartupException if they are invalid
+     * @throws RoleStartException if they are invalid
      */
     static JwksSource of(Map<String, String> options, TimeSource time) {
         String source = options.getOrDefault("source", "");
@@ -100,11 +100,11 @@ interface JwksSource {
         return context.getSocketFactory();
     }
 
-    private static StartupException unusable(String reason, @Nullable Throwable cause) {
+    private static RoleStartException unusable(String reason, @Nullable Throwable cause) {
         String message = "failed to create validator jwks: " + reason;
         return cause == null
-                ? new StartupException(SentryLogScopes.SENTRY, message)
-                : new StartupException(SentryLogScopes.SENTRY, message, cause);
+                ? new RoleStartException(SentryLogScopes.SENTRY, message)
+                : new RoleStartException(SentryLogScopes.SENTRY, message, cause);
     }
 
     /** Whether a key can have this id. A key without an id matches any. */

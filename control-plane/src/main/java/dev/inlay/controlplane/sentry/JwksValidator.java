@@ -2,8 +2,8 @@ package dev.inlay.controlplane.sentry;
 
 import com.nimbusds.jwt.JWTClaimsSet;
 import com.nimbusds.jwt.SignedJWT;
-import dev.inlay.controlplane.process.StartupException;
-import dev.inlay.identity.SpiffeId;
+import dev.inlay.controlplane.process.RoleStartException;
+import dev.inlay.internal.identity.SpiffeId;
 import dev.inlay.protocol.sentry.v1.SignCertificateRequest;
 import dev.inlay.time.TimeSource;
 import java.io.IOException;
@@ -27,7 +27,7 @@ final class JwksValidator implements RequestValidator {
 
     /**
      * @param options {@code source} and the other options of {@link JwksSource}
-     * @throws StartupException if they are invalid
+     * @throws RoleStartException if they are invalid
      */
     JwksValidator(Map<String, String> options, SpiffeId sentry, TimeSource time) {
         this.source = JwksSource.of(options, time);

@@ -2,9 +2,9 @@ package dev.inlay.controlplane.sentry;
 
 import dev.inlay.controlplane.kubernetes.KubernetesClients;
 import dev.inlay.controlplane.kubernetes.TrustBundleConfigMap;
-import dev.inlay.controlplane.process.StartupException;
+import dev.inlay.controlplane.process.RoleStartException;
 import dev.inlay.controlplane.sentry.StoredBundle.Part;
-import dev.inlay.identity.Pem;
+import dev.inlay.internal.identity.Pem;
 import dev.inlay.time.TimeSource;
 import io.fabric8.kubernetes.api.model.ConfigMap;
 import io.fabric8.kubernetes.api.model.ConfigMapBuilder;
@@ -80,7 +80,7 @@ final class KubernetesBundleStore implements BundleStore {
         try {
             secret = client.secrets().inNamespace(namespace).withName(NAME).get();
         } catch (KubernetesClientException e) {
-            throw new StartupException(
+            throw new RoleStartException(
                     SentryLogScopes.CA,
                     "failed to get trust bundle secret " + namespace + "/" + NAME + ": " + KubernetesClients.reason(e),
                     e);
@@ -97,7 +97,7 @@ final class KubernetesBundleStore implements BundleStore {
                     .withType(last.getType())
                     .build();
         }
-        throw new StartupException(
+        throw new RoleStartException(
                 SentryLogScopes.CA,
                 "the secret " + namespace + "/" + NAME
                         + " does not exist (expected: an empty secret before the first start, as the chart creates it)");
@@ -142,7 +142,7 @@ final class KubernetesBundleStore implements BundleStore {
                     ? " (expected: permission to create it, or an empty secret of that name, which is filled again:"
                             + " kubectl create secret generic " + NAME + " -n " + namespace + ")"
                     : "";
-            throw new StartupException(
+            throw new RoleStartException(
                     SentryLogScopes.CA,
                     "failed to store CA bundle in secret: " + KubernetesClients.reason(e) + solution,
                     e);

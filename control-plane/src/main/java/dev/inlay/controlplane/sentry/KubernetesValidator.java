@@ -3,8 +3,8 @@ package dev.inlay.controlplane.sentry;
 import com.nimbusds.jwt.JWTClaimsSet;
 import com.nimbusds.jwt.SignedJWT;
 import dev.inlay.controlplane.kubernetes.KubernetesClients;
-import dev.inlay.controlplane.process.StartupException;
-import dev.inlay.identity.SpiffeId;
+import dev.inlay.controlplane.process.RoleStartException;
+import dev.inlay.internal.identity.SpiffeId;
 import dev.inlay.protocol.sentry.v1.SignCertificateRequest;
 import io.fabric8.kubernetes.api.model.GenericKubernetesResource;
 import io.fabric8.kubernetes.api.model.Pod;
@@ -193,7 +193,7 @@ final class KubernetesValidator implements RequestValidator {
         try {
             configuration =
                     SentrySettings.configuration(client, pod.getMetadata().getNamespace(), name);
-        } catch (StartupException e) {
+        } catch (RoleStartException e) {
             LOG.error("failed to get configuration \"{}\": {}", name, e.getMessage());
             throw new RejectedException("failed to get configuration");
         }

@@ -2,11 +2,11 @@ package dev.inlay.controlplane.sentry;
 
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import dev.inlay.controlplane.process.StartupException;
+import dev.inlay.controlplane.process.RoleStartException;
 import dev.inlay.error.AddressUnavailableException;
-import dev.inlay.identity.Pem;
 import dev.inlay.internal.file.TextFiles;
-import dev.inlay.internal.http.HttpServers;
+import dev.inlay.internal.identity.Pem;
+import dev.inlay.internal.network.http.HttpServers;
 import io.netty.handler.ssl.SslContext;
 import io.netty.handler.ssl.SslContextBuilder;
 import java.io.IOException;
@@ -104,7 +104,7 @@ final class OidcServer {
                             Pem.certificates(TextFiles.read(Path.of(settings.certificate))))
                     .build();
         } catch (IOException | IllegalArgumentException e) {
-            throw new StartupException(
+            throw new RoleStartException(
                     SentryLogScopes.SENTRY,
                     "the certificate " + settings.certificate + " and key " + settings.key + " for OIDC are invalid: "
                             + e.getMessage() + " (expected: PEM files)",

@@ -1,10 +1,10 @@
 package dev.inlay.controlplane.sentry;
 
-import dev.inlay.identity.KeyAlgorithm;
-import dev.inlay.identity.SpiffeId;
-import dev.inlay.identity.Svid;
-import dev.inlay.identity.TrustAnchors;
-import dev.inlay.identity.WorkloadIdentity;
+import dev.inlay.internal.identity.KeyAlgorithm;
+import dev.inlay.internal.identity.SpiffeId;
+import dev.inlay.internal.identity.Svid;
+import dev.inlay.internal.network.identity.TrustAnchors;
+import dev.inlay.internal.network.identity.WorkloadIdentity;
 import dev.inlay.time.TimeSource;
 import java.security.KeyPair;
 import java.time.Duration;

@@ -2,8 +2,8 @@ package dev.inlay.controlplane.sentry;
 
 import dev.inlay.controlplane.flag.CommandLine;
 import dev.inlay.controlplane.process.EnvironmentVariables;
-import dev.inlay.controlplane.process.Readiness;
-import dev.inlay.metrics.ProgramMetrics;
+import dev.inlay.controlplane.process.ProcessReadiness;
+import dev.inlay.internal.network.metrics.ProgramMetrics;
 import dev.inlay.time.TimeSource;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import org.springframework.beans.factory.ObjectProvider;
@@ -27,7 +27,7 @@ class SentryConfiguration {
             SentryOptions options,
             EnvironmentVariables environment,
             ObjectProvider<KubernetesClient> kubernetes,
-            Readiness readiness,
+            ProcessReadiness readiness,
             ProgramMetrics metrics,
             LoopResources loops,
             TimeSource time) {

@@ -4,10 +4,10 @@ import dev.inlay.controlplane.flag.CommandLine;
 import dev.inlay.controlplane.flag.Role;
 import dev.inlay.controlplane.kubernetes.KubernetesClients;
 import dev.inlay.controlplane.process.EnvironmentVariables;
-import dev.inlay.controlplane.process.StartupException;
+import dev.inlay.controlplane.process.RoleStartException;
 import dev.inlay.controlplane.sentry.StoredBundle.Part;
-import dev.inlay.identity.SentryClient;
-import dev.inlay.identity.SpiffeId;
+import dev.inlay.internal.identity.SpiffeId;
+import dev.inlay.internal.network.identity.SentryClient;
 import dev.inlay.process.flag.ParsedFlags;
 import java.net.InetSocketAddress;
 import java.nio.file.Path;
@@ -22,7 +22,7 @@ import java.util.Map;
  */
 record SentryOptions(ParsedFlags flags, InetSocketAddress listen, boolean kubernetes, SpiffeId self) {
 
-    /** @throws StartupException if the flags are invalid or contradict each other */
+    /** @throws RoleStartException if the flags are invalid or contradict each other */
     static SentryOptions of(CommandLine line, EnvironmentVariables environment) {
         ParsedFlags flags = line.flags(Role.SENTRY);
         String mode = flags.text("mode");
@@ -48,8 +48,8 @@ record SentryOptions(ParsedFlags flags, InetSocketAddress listen, boolean kubern
                 SentryClient.sentryId(flags.text("trust-domain"), KubernetesClients.namespace(environment)));
     }
 
-    private static StartupException invalid(String reason) {
-        return new StartupException(SentryLogScopes.SENTRY, "Invalid options: " + reason);
+    private static RoleStartException invalid(String reason) {
+        return new RoleStartException(SentryLogScopes.SENTRY, "Invalid options: " + reason);
     }
 
     boolean issuesJwts() {

@@ -6,20 +6,20 @@ import dev.inlay.controlplane.kubernetes.ClusterDomain;
 import dev.inlay.controlplane.kubernetes.KubernetesClients;
 import dev.inlay.controlplane.kubernetes.LeaderElection;
 import dev.inlay.controlplane.process.EnvironmentVariables;
-import dev.inlay.controlplane.process.LifecyclePhases;
-import dev.inlay.controlplane.process.Readiness;
+import dev.inlay.controlplane.process.ProcessPhases;
+import dev.inlay.controlplane.process.ProcessReadiness;
+import dev.inlay.controlplane.process.RoleStartException;
 import dev.inlay.controlplane.process.ServerStart;
-import dev.inlay.controlplane.process.StartupException;
 import dev.inlay.controlplane.sentry.SignCertificateService.JwtRules;
-import dev.inlay.identity.IdentityTls;
-import dev.inlay.identity.KeyAlgorithm;
-import dev.inlay.identity.SpiffeId;
-import dev.inlay.identity.WorkloadIdentity;
-import dev.inlay.metrics.ProgramMetrics;
-import dev.inlay.peer.GrpcServer;
+import dev.inlay.internal.identity.KeyAlgorithm;
+import dev.inlay.internal.identity.SpiffeId;
+import dev.inlay.internal.network.identity.IdentityTls;
+import dev.inlay.internal.network.identity.WorkloadIdentity;
+import dev.inlay.internal.network.metrics.ProgramMetrics;
+import dev.inlay.internal.network.peer.GrpcServer;
+import dev.inlay.internal.telemetry.GrpcCallListener;
 import dev.inlay.process.log.HostName;
 import dev.inlay.protocol.sentry.v1.SignCertificateRequest.TokenValidator;
-import dev.inlay.telemetry.GrpcCallListener;
 import dev.inlay.time.TimeSource;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import java.net.InetSocketAddress;
@@ -65,7 +65,7 @@ final class SentryServer implements SmartLifecycle, LocalSentry {
     private final SentryOptions options;
     private final EnvironmentVariables environment;
     private final ObjectProvider<KubernetesClient> kubernetes;
-    private final Readiness.Condition condition;
+    private final ProcessReadiness.Condition condition;
     private final ProgramMetrics metrics;
     private final LoopResources loops;
     private final ServiceHostNames hosts;
@@ -84,7 +84,7 @@ final class SentryServer implements SmartLifecycle, LocalSentry {
             SentryOptions options,
             EnvironmentVariables environment,
             ObjectProvider<KubernetesClient> kubernetes,
-            Readiness readiness,
+            ProcessReadiness readiness,
             ProgramMetrics metrics,
             LoopResources loops,
             TimeSource time) {
@@ -101,7 +101,7 @@ final class SentryServer implements SmartLifecycle, LocalSentry {
         this.time = time;
     }
 
-    /** @throws StartupException if the configuration or the credentials are invalid */
+    /** @throws RoleStartException if the configuration or the credentials are invalid */
     @Override
     public void start() {
         if (options.kubernetes()) {
@@ -154,7 +154,7 @@ final class SentryServer implements SmartLifecycle, LocalSentry {
         Map<TokenValidator, RequestValidator> validators = new EnumMap<>(TokenValidator.class);
         for (SentrySettings.ValidatorSettings configured : settings.validators()) {
             if (!configured.name().equals("jwks")) {
-                throw new StartupException(
+                throw new RoleStartException(
                         SentryLogScopes.SENTRY,
                         "invalid token validator name: '" + configured.name() + "'; supported values: 'jwks'");
             }
@@ -260,7 +260,7 @@ final class SentryServer implements SmartLifecycle, LocalSentry {
         Issuing current = issuing;
         if (current == null) {
             throw new IllegalStateException(
-                    "sentry has not started (expected: use after phase " + LifecyclePhases.SENTRY + ")");
+                    "sentry has not started (expected: use after phase " + ProcessPhases.SENTRY + ")");
         }
         SpiffeId id = new SpiffeId(options.self().trustDomain(), options.self().namespace(), appId);
         return new SelfIssuedIdentity(id, KeyAlgorithm.ECDSA, hosts.of(id), current.ca, current.settings, time);
@@ -294,6 +294,6 @@ final class SentryServer implements SmartLifecycle, LocalSentry {
 
     @Override
     public int getPhase() {
-        return LifecyclePhases.SENTRY;
+        return ProcessPhases.SENTRY;
     }
 }

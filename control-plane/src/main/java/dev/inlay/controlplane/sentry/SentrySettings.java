@@ -2,10 +2,10 @@ package dev.inlay.controlplane.sentry;
 
 import dev.inlay.controlplane.kubernetes.DaprResources;
 import dev.inlay.controlplane.kubernetes.KubernetesClients;
-import dev.inlay.controlplane.process.StartupException;
+import dev.inlay.controlplane.process.RoleStartException;
 import dev.inlay.internal.file.TextFiles;
+import dev.inlay.internal.time.Durations;
 import dev.inlay.internal.yaml.YamlLimits;
-import dev.inlay.time.Durations;
 import io.fabric8.kubernetes.api.model.GenericKubernetesResource;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.KubernetesClientException;
@@ -34,7 +34,7 @@ record SentrySettings(Duration workloadTtl, Duration clockSkew, List<ValidatorSe
     /** The name and options of a token validator. */
     record ValidatorSettings(String name, Map<String, String> options) {}
 
-    /** @throws StartupException if the file does not exist or is invalid */
+    /** @throws RoleStartException if the file does not exist or is invalid */
     static SentrySettings ofFile(String path) {
         try {
             Object document = YamlLimits.load(TextFiles.read(Path.of(path)));
@@ -42,14 +42,14 @@ record SentrySettings(Duration workloadTtl, Duration clockSkew, List<ValidatorSe
         } catch (NoSuchFileException e) {
             throw notFound(path, "stat " + path + ": no such file or directory", e);
         } catch (IOException | RuntimeException e) {
-            if (e instanceof StartupException known) {
+            if (e instanceof RoleStartException known) {
                 throw known;
             }
             throw notFound(path, String.valueOf(e.getMessage()), e);
         }
     }
 
-    /** @throws StartupException if the object does not exist or is invalid */
+    /** @throws RoleStartException if the object does not exist or is invalid */
     static SentrySettings ofObject(KubernetesClient client, String namespace, String name) {
         GenericKubernetesResource found = configuration(client, namespace, name);
         if (found == null) {
@@ -61,7 +61,7 @@ record SentrySettings(Duration workloadTtl, Duration clockSkew, List<ValidatorSe
     /**
      * Reads a Configuration from the cluster; null if it does not exist.
      *
-     * @throws StartupException if the API server rejects the request
+     * @throws RoleStartException if the API server rejects the request
      */
     static @Nullable GenericKubernetesResource configuration(KubernetesClient client, String namespace, String name) {
         try {
@@ -98,7 +98,7 @@ record SentrySettings(Duration workloadTtl, Duration clockSkew, List<ValidatorSe
         try {
             return Durations.parse(text.toString());
         } catch (IllegalArgumentException e) {
-            throw new StartupException(
+            throw new RoleStartException(
                     SentryLogScopes.SENTRY,
                     "error parsing " + name + " of the Configuration " + source + ": " + e.getMessage(),
                     e);
@@ -117,10 +117,10 @@ record SentrySettings(Duration workloadTtl, Duration clockSkew, List<ValidatorSe
         return validators;
     }
 
-    private static StartupException notFound(String name, String reason, @Nullable Throwable cause) {
+    private static RoleStartException notFound(String name, String reason, @Nullable Throwable cause) {
         String message = "loading default config. couldn't find config name \"" + name + "\": " + reason;
         return cause == null
-                ? new StartupException(SentryLogScopes.SENTRY, message)
-                : new StartupException(SentryLogScopes.SENTRY, message, cause);
+                ? new RoleStartException(SentryLogScopes.SENTRY, message)
+                : new RoleStartException(SentryLogScopes.SENTRY, message, cause);
     }
 }

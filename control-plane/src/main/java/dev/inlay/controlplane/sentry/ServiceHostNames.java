@@ -1,6 +1,6 @@
 package dev.inlay.controlplane.sentry;
 
-import dev.inlay.identity.SpiffeId;
+import dev.inlay.internal.identity.SpiffeId;
 import java.util.List;
 import java.util.stream.IntStream;
 

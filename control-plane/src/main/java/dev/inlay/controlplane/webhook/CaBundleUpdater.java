@@ -1,7 +1,7 @@
 package dev.inlay.controlplane.webhook;
 
-import dev.inlay.controlplane.process.Readiness;
-import dev.inlay.identity.TrustAnchors;
+import dev.inlay.controlplane.process.ProcessReadiness;
+import dev.inlay.internal.network.identity.TrustAnchors;
 import dev.inlay.time.TimeSource;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
@@ -28,7 +28,7 @@ public final class CaBundleUpdater {
     private final String target;
     private final String scope;
     private final Consumer<String> patch;
-    private final Readiness.Condition condition;
+    private final ProcessReadiness.Condition condition;
     private final boolean required;
     private final TimeSource time;
     private volatile boolean patched;
@@ -45,7 +45,7 @@ public final class CaBundleUpdater {
             String target,
             String scope,
             Consumer<String> patch,
-            Readiness.Condition condition,
+            ProcessReadiness.Condition condition,
             boolean required,
             TimeSource time) {
         this.target = target;

@@ -4,7 +4,7 @@ import dev.inlay.controlplane.process.RequestBody;
 import dev.inlay.error.AddressUnavailableException;
 import dev.inlay.internal.concurrent.Limiter;
 import dev.inlay.internal.concurrent.QueueLimit;
-import dev.inlay.internal.http.HttpServers;
+import dev.inlay.internal.network.http.HttpServers;
 import io.netty.channel.group.DefaultChannelGroup;
 import io.netty.handler.codec.http.HttpHeaderNames;
 import io.netty.handler.codec.http.HttpResponseStatus;

@@ -6,11 +6,11 @@ import static org.awaitility.Awaitility.await;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.inlay.controlplane.kubernetes.DaprResources;
-import dev.inlay.controlplane.process.Readiness;
-import dev.inlay.identity.KeyAlgorithm;
-import dev.inlay.identity.SpiffeId;
-import dev.inlay.identity.Svid;
-import dev.inlay.metrics.ProgramMetrics;
+import dev.inlay.controlplane.process.ProcessReadiness;
+import dev.inlay.internal.identity.KeyAlgorithm;
+import dev.inlay.internal.identity.SpiffeId;
+import dev.inlay.internal.identity.Svid;
+import dev.inlay.internal.network.metrics.ProgramMetrics;
 import dev.inlay.testkit.identity.TestAuthority;
 import dev.inlay.testkit.identity.TestWorkload;
 import dev.inlay.time.TimeSource;
@@ -64,7 +64,7 @@ class InjectorServerTests {
             "127.0.0.1");
     private final TestWorkload identity = new TestWorkload(SVID, AUTHORITY.anchors());
     private final LoopResources loops = LoopResources.create("injector-test", 1, 1, true);
-    private final Readiness readiness = new Readiness(TimeSource.system());
+    private final ProcessReadiness readiness = new ProcessReadiness(TimeSource.system());
     private final AtomicReference<InjectorServer> running = new AtomicReference<>();
 
     @AfterEach

@@ -2,7 +2,7 @@ package dev.inlay.controlplane.kubernetes;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.inlay.metrics.ProgramMetrics;
+import dev.inlay.internal.network.metrics.ProgramMetrics;
 import dev.inlay.time.TimeSource;
 import io.fabric8.kubernetes.api.model.coordination.v1.LeaseBuilder;
 import io.fabric8.kubernetes.client.ConfigBuilder;

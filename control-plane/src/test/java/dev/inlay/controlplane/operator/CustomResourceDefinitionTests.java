@@ -24,15 +24,15 @@ class CustomResourceDefinitionTests {
 
     private static final Path DEFINITIONS = Path.of("..", "k8s", "crds");
 
-    private static CustomResourceDefinition definition(ResourceKind kind) throws IOException {
+    private static CustomResourceDefinition definition(ServedKind kind) throws IOException {
         try (InputStream file = Files.newInputStream(DEFINITIONS.resolve(kind.plural() + ".yaml"))) {
             return Serialization.unmarshal(file, CustomResourceDefinition.class);
         }
     }
 
     @ParameterizedTest
-    @EnumSource(ResourceKind.class)
-    void theDefinitionMatchesTheKind(ResourceKind kind) throws IOException {
+    @EnumSource(ServedKind.class)
+    void theDefinitionMatchesTheKind(ServedKind kind) throws IOException {
         ResourceDefinitionContext read = kind.context();
         CustomResourceDefinition definition = definition(kind);
 
@@ -44,8 +44,8 @@ class CustomResourceDefinitionTests {
     }
 
     @ParameterizedTest
-    @EnumSource(ResourceKind.class)
-    void theOperatorReadsTheStoredVersion(ResourceKind kind) throws IOException {
+    @EnumSource(ServedKind.class)
+    void theOperatorReadsTheStoredVersion(ServedKind kind) throws IOException {
         assertThat(definition(kind).getSpec().getVersions())
                 .filteredOn(CustomResourceDefinitionVersion::getStorage)
                 .singleElement()
@@ -57,7 +57,7 @@ class CustomResourceDefinitionTests {
 
     @Test
     void versionsOfSubscriptionsAreConvertedByTheOperator() throws IOException {
-        CustomResourceDefinition subscriptions = definition(ResourceKind.SUBSCRIPTION);
+        CustomResourceDefinition subscriptions = definition(ServedKind.SUBSCRIPTION);
         assertThat(subscriptions.getSpec().getVersions())
                 .extracting(CustomResourceDefinitionVersion::getName)
                 .containsExactly("v1alpha1", "v2alpha1");
@@ -68,7 +68,7 @@ class CustomResourceDefinitionTests {
     @ParameterizedTest
     @ValueSource(strings = {"workflows", "activities"})
     void theConditionsOfAnAccessPolicyAreStored(String entries) throws IOException {
-        JSONSchemaProps schema = definition(ResourceKind.WORKFLOW_ACCESS_POLICY)
+        JSONSchemaProps schema = definition(ServedKind.WORKFLOW_ACCESS_POLICY)
                 .getSpec()
                 .getVersions()
                 .get(0)
@@ -87,7 +87,7 @@ class CustomResourceDefinitionTests {
     void eachDefinitionBelongsToAKind() throws IOException {
         try (Stream<Path> files = Files.list(DEFINITIONS)) {
             assertThat(files.map(file -> file.getFileName().toString()))
-                    .containsExactlyInAnyOrderElementsOf(Arrays.stream(ResourceKind.values())
+                    .containsExactlyInAnyOrderElementsOf(Arrays.stream(ServedKind.values())
                             .map(kind -> kind.plural() + ".yaml")
                             .toList());
         }

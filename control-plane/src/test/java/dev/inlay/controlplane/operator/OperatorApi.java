@@ -3,8 +3,8 @@ package dev.inlay.controlplane.operator;
 import static org.awaitility.Awaitility.await;
 
 import dev.inlay.controlplane.identity.CallerIdentity;
-import dev.inlay.controlplane.process.Readiness;
-import dev.inlay.identity.SpiffeId;
+import dev.inlay.controlplane.process.ProcessReadiness;
+import dev.inlay.internal.identity.SpiffeId;
 import dev.inlay.protocol.operator.v1.ListComponentsRequest;
 import dev.inlay.protocol.operator.v1.OperatorGrpc;
 import dev.inlay.time.TimeSource;
@@ -39,7 +39,7 @@ final class OperatorApi implements AutoCloseable {
     final ManagedChannel channel;
 
     private final KubernetesClient client;
-    private final Readiness readiness = new Readiness(TimeSource.system());
+    private final ProcessReadiness readiness = new ProcessReadiness(TimeSource.system());
     private final Server server;
 
     OperatorApi(KubernetesClient client) throws IOException {
@@ -112,12 +112,12 @@ final class OperatorApi implements AutoCloseable {
         return OperatorGrpc.newBlockingStub(channel);
     }
 
-    void create(ResourceKind kind, GenericKubernetesResource resource) {
+    void create(ServedKind kind, GenericKubernetesResource resource) {
         client.genericKubernetesResources(kind.context()).resource(resource).create();
     }
 
     void update(GenericKubernetesResource component) {
-        client.genericKubernetesResources(ResourceKind.COMPONENT.context())
+        client.genericKubernetesResources(ServedKind.COMPONENT.context())
                 .resource(component)
                 .update();
     }

@@ -63,10 +63,10 @@ class OperatorApiTests {
 
     @Test
     void componentsInScopeAreListed() {
-        api.create(ResourceKind.COMPONENT, TestResources.component("for-all", "lab"));
-        api.create(ResourceKind.COMPONENT, TestResources.component("for-app", "lab", "app"));
-        api.create(ResourceKind.COMPONENT, TestResources.component("for-other", "lab", "other"));
-        api.create(ResourceKind.COMPONENT, TestResources.component("elsewhere", "other"));
+        api.create(ServedKind.COMPONENT, TestResources.component("for-all", "lab"));
+        api.create(ServedKind.COMPONENT, TestResources.component("for-app", "lab", "app"));
+        api.create(ServedKind.COMPONENT, TestResources.component("for-other", "lab", "other"));
+        api.create(ServedKind.COMPONENT, TestResources.component("elsewhere", "other"));
 
         await().untilAsserted(() -> assertThat(api.listComponents()).containsExactlyInAnyOrder("for-all", "for-app"));
     }
@@ -75,11 +75,11 @@ class OperatorApiTests {
     void subscriptionsInScopeAreListedInTheirLatestVersion() {
         for (String scope : List.of("app", "other")) {
             GenericKubernetesResource subscription =
-                    TestResources.resource(ResourceKind.SUBSCRIPTION, "of-" + scope, "lab", Map.of("topic", "t"));
+                    TestResources.resource(ServedKind.SUBSCRIPTION, "of-" + scope, "lab", Map.of("topic", "t"));
             subscription.setAdditionalProperty("scopes", List.of(scope));
-            api.create(ResourceKind.SUBSCRIPTION, subscription);
+            api.create(ServedKind.SUBSCRIPTION, subscription);
         }
-        await().until(() -> api.resources.list(ResourceKind.SUBSCRIPTION, "lab").size() == 2);
+        await().until(() -> api.resources.list(ServedKind.SUBSCRIPTION, "lab").size() == 2);
 
         assertThat(api.blocking()
                         .listSubscriptionsV2(ListSubscriptionsRequest.newBuilder()
@@ -104,8 +104,8 @@ class OperatorApiTests {
         // An invalid resource outside of the caller's scope must not break the list.
         endpoint("broken", "missing", "other");
         await().until(() ->
-                api.resources.list(ResourceKind.HTTP_ENDPOINT, "lab").size() == 3
-                        && api.resources.list(ResourceKind.MCP_SERVER, "lab").size() == 2);
+                api.resources.list(ServedKind.HTTP_ENDPOINT, "lab").size() == 3
+                        && api.resources.list(ServedKind.MCP_SERVER, "lab").size() == 2);
 
         assertThat(api.blocking()
                         .listHTTPEndpoints(ListHTTPEndpointsRequest.newBuilder()
@@ -141,9 +141,9 @@ class OperatorApiTests {
         api.createSecret("key", "k", "c2VjcmV0");
         for (String name : List.of("mine", "others")) {
             api.create(
-                    ResourceKind.CONFIGURATION,
+                    ServedKind.CONFIGURATION,
                     TestResources.resource(
-                            ResourceKind.CONFIGURATION,
+                            ServedKind.CONFIGURATION,
                             name,
                             "lab",
                             Map.of(
@@ -151,10 +151,10 @@ class OperatorApiTests {
                                     Map.of("otel", Map.of("headers", List.of(TestResources.reference("key")))))));
         }
         api.create(
-                ResourceKind.CONFIGURATION,
-                TestResources.resource(ResourceKind.CONFIGURATION, "plain", "lab", Map.of()));
+                ServedKind.CONFIGURATION,
+                TestResources.resource(ServedKind.CONFIGURATION, "plain", "lab", Map.of()));
         await().until(() ->
-                api.resources.list(ResourceKind.CONFIGURATION, "lab").size() == 3);
+                api.resources.list(ServedKind.CONFIGURATION, "lab").size() == 3);
         assertThat(TestResources.json(configuration("others")).toString())
                 .as("without pods the Configuration of the application is not known")
                 .contains("secret");
@@ -174,10 +174,10 @@ class OperatorApiTests {
     @Test
     void aConfigurationIsReadByName() {
         api.create(
-                ResourceKind.CONFIGURATION,
-                TestResources.resource(ResourceKind.CONFIGURATION, "appconfig", "lab", Map.of("a", "b")));
+                ServedKind.CONFIGURATION,
+                TestResources.resource(ServedKind.CONFIGURATION, "appconfig", "lab", Map.of("a", "b")));
 
-        await().until(() -> api.resources.get(ResourceKind.CONFIGURATION, "lab", "appconfig") != null);
+        await().until(() -> api.resources.get(ServedKind.CONFIGURATION, "lab", "appconfig") != null);
         assertThat(TestResources.json(configuration("appconfig")).at("/spec/a").asText())
                 .isEqualTo("b");
         assertThatThrownBy(() -> configuration("missing"))
@@ -202,7 +202,7 @@ class OperatorApiTests {
         component.setAdditionalProperty(
                 "spec",
                 Map.of("metadata", List.of(Map.of("name", "p", "secretKeyRef", Map.of("name", "no", "key", "k")))));
-        api.create(ResourceKind.COMPONENT, component);
+        api.create(ServedKind.COMPONENT, component);
 
         await().untilAsserted(() -> assertThatThrownBy(api::listComponents)
                 .isInstanceOf(StatusRuntimeException.class)
@@ -220,19 +220,19 @@ class OperatorApiTests {
 
     private void endpoint(String name, String secret, String scope) {
         GenericKubernetesResource endpoint = TestResources.resource(
-                ResourceKind.HTTP_ENDPOINT, name, "lab", Map.of("headers", List.of(TestResources.reference(secret))));
+                ServedKind.HTTP_ENDPOINT, name, "lab", Map.of("headers", List.of(TestResources.reference(secret))));
         endpoint.setAdditionalProperty("scopes", List.of(scope));
-        api.create(ResourceKind.HTTP_ENDPOINT, endpoint);
+        api.create(ServedKind.HTTP_ENDPOINT, endpoint);
     }
 
     private void server(String name, String secret, String scope) {
         GenericKubernetesResource server = TestResources.resource(
-                ResourceKind.MCP_SERVER,
+                ServedKind.MCP_SERVER,
                 name,
                 "lab",
                 Map.of("endpoint", Map.of("sse", Map.of("headers", List.of(TestResources.reference(secret))))));
         server.setAdditionalProperty("scopes", List.of(scope));
-        api.create(ResourceKind.MCP_SERVER, server);
+        api.create(ServedKind.MCP_SERVER, server);
     }
 
     private void assertRejected(String namespace, String text) {

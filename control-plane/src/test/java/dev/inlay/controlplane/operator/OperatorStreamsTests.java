@@ -42,20 +42,20 @@ class OperatorStreamsTests {
 
     @Test
     void onlyChangesAreStreamedNotExistingResources() {
-        api.create(ResourceKind.COMPONENT, TestResources.component("before", "lab"));
+        api.create(ServedKind.COMPONENT, TestResources.component("before", "lab"));
         await().until(() -> api.listComponents().contains("before"));
         CollectedMessages<ComponentUpdateEvent> stream = componentUpdates();
 
-        api.create(ResourceKind.COMPONENT, TestResources.component("c", "lab"));
+        api.create(ServedKind.COMPONENT, TestResources.component("c", "lab"));
         api.update(TestResources.component("c", "lab", "app"));
         api.update(TestResources.component("c", "lab", "other"));
         api.update(TestResources.component("c", "lab", "other", "app"));
-        client.genericKubernetesResources(ResourceKind.COMPONENT.context())
+        client.genericKubernetesResources(ServedKind.COMPONENT.context())
                 .inNamespace("lab")
                 .withName("c")
                 .delete();
-        api.create(ResourceKind.COMPONENT, TestResources.component("of-other", "lab", "other"));
-        api.create(ResourceKind.COMPONENT, TestResources.component("last", "lab"));
+        api.create(ServedKind.COMPONENT, TestResources.component("of-other", "lab", "other"));
+        api.create(ServedKind.COMPONENT, TestResources.component("last", "lab"));
 
         await().untilAsserted(() -> assertThat(stream.events)
                 .extracting(event -> event.getType() + " "
@@ -75,14 +75,14 @@ class OperatorStreamsTests {
                                 .setNamespace("lab")
                                 .build(),
                         stream);
-        await().until(() -> api.resources.listenerCount(ResourceKind.CONFIGURATION) == 1);
+        await().until(() -> api.resources.listenerCount(ServedKind.CONFIGURATION) == 1);
 
         api.create(
-                ResourceKind.CONFIGURATION,
-                TestResources.resource(ResourceKind.CONFIGURATION, "others", "lab", Map.of()));
+                ServedKind.CONFIGURATION,
+                TestResources.resource(ServedKind.CONFIGURATION, "others", "lab", Map.of()));
         api.create(
-                ResourceKind.CONFIGURATION,
-                TestResources.resource(ResourceKind.CONFIGURATION, "mine", "lab", Map.of()));
+                ServedKind.CONFIGURATION,
+                TestResources.resource(ServedKind.CONFIGURATION, "mine", "lab", Map.of()));
 
         await().untilAsserted(() -> assertThat(stream.events)
                 .extracting(event -> TestResources.json(event.getConfiguration())
@@ -110,7 +110,7 @@ class OperatorStreamsTests {
 
         call.cancel(null);
 
-        await().until(() -> api.resources.listenerCount(ResourceKind.COMPONENT) == 0);
+        await().until(() -> api.resources.listenerCount(ServedKind.COMPONENT) == 0);
     }
 
     private CollectedMessages<ComponentUpdateEvent> componentUpdates() {
@@ -118,7 +118,7 @@ class OperatorStreamsTests {
         OperatorGrpc.newStub(api.channel)
                 .componentUpdate(
                         ComponentUpdateRequest.newBuilder().setNamespace("lab").build(), stream);
-        await().until(() -> api.resources.listenerCount(ResourceKind.COMPONENT) == 1);
+        await().until(() -> api.resources.listenerCount(ServedKind.COMPONENT) == 1);
         return stream;
     }
 }

@@ -3,7 +3,7 @@ package dev.inlay.controlplane.operator;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import dev.inlay.controlplane.process.Readiness;
+import dev.inlay.controlplane.process.ProcessReadiness;
 import dev.inlay.time.TimeSource;
 import io.fabric8.kubernetes.api.model.Event;
 import io.fabric8.kubernetes.api.model.GenericKubernetesResource;
@@ -29,7 +29,7 @@ class ResourceCheckerTests {
     KubernetesClient client;
 
     private final VirtualTimeScheduler clock = VirtualTimeScheduler.create();
-    private final Readiness readiness = new Readiness(TimeSource.system());
+    private final ProcessReadiness readiness = new ProcessReadiness(TimeSource.system());
     private final SecretResolver secrets = new SecretResolver((namespace, name) -> null);
     private final ResourceValidator validator = new ResourceValidator(secrets);
     private ResourceCache resources;
@@ -53,14 +53,14 @@ class ResourceCheckerTests {
 
     @Test
     void aTypoInAnExistingComponentResultsInAnEventWithASuggestion() {
-        client.genericKubernetesResources(ResourceKind.COMPONENT.context())
+        client.genericKubernetesResources(ServedKind.COMPONENT.context())
                 .resource(component("state.redis"))
                 .create();
-        await().until(() -> resources.all(ResourceKind.COMPONENT).size() == 1);
+        await().until(() -> resources.all(ServedKind.COMPONENT).size() == 1);
         TimeSource time = TimeSource.of(clock);
         checking = new ResourceChecker(resources, validator, new EventRecorder(client, time), time).start();
 
-        client.genericKubernetesResources(ResourceKind.COMPONENT.context())
+        client.genericKubernetesResources(ServedKind.COMPONENT.context())
                 .resource(component("state.redsi"))
                 .update();
 
@@ -85,9 +85,9 @@ class ResourceCheckerTests {
         GenericKubernetesResource own = component("state.redsi");
         own.getMetadata().setAnnotations(Map.of("dapr.io/component-container", "{}"));
 
-        assertThat(validator.validate(ResourceKind.COMPONENT, own)).isEmpty();
+        assertThat(validator.validate(ServedKind.COMPONENT, own)).isEmpty();
         for (String type : List.of("state.redis", "pubsub.kafka", "middleware.http.bearer", "state.warehouse")) {
-            assertThat(validator.validate(ResourceKind.COMPONENT, component(type)))
+            assertThat(validator.validate(ServedKind.COMPONENT, component(type)))
                     .as(type)
                     .isEmpty();
         }
@@ -104,7 +104,7 @@ class ResourceCheckerTests {
                         "metadata",
                         List.of(Map.of("name", "redisPassword", "secretKeyRef", Map.of("name", "redis", "key", "k")))));
 
-        assertThat(validator.validate(ResourceKind.COMPONENT, component))
+        assertThat(validator.validate(ServedKind.COMPONENT, component))
                 .singleElement()
                 .asString()
                 .startsWith("secrets \"redis\" not found");
@@ -112,7 +112,7 @@ class ResourceCheckerTests {
 
     private static GenericKubernetesResource component(String type) {
         return TestResources.resource(
-                ResourceKind.COMPONENT,
+                ServedKind.COMPONENT,
                 "statestore",
                 "lab",
                 Map.of("type", type, "version", "v1", "metadata", List.of()));

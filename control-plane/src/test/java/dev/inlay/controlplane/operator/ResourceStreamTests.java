@@ -3,7 +3,7 @@ package dev.inlay.controlplane.operator;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.inlay.controlplane.operator.ResourceStream.TooSlowException;
-import dev.inlay.controlplane.process.Readiness;
+import dev.inlay.controlplane.process.ProcessReadiness;
 import dev.inlay.time.TimeSource;
 import io.fabric8.kubernetes.api.model.GenericKubernetesResource;
 import io.fabric8.kubernetes.api.model.GenericKubernetesResourceBuilder;
@@ -28,15 +28,15 @@ class ResourceStreamTests {
     @Test
     void theStreamEndsWhenMoreThanTenChangesAreWaiting() {
         ResourceCache resources =
-                new ResourceCache(client, "", Duration.ZERO, new Readiness(TimeSource.system()), TimeSource.system());
+                new ResourceCache(client, "", Duration.ZERO, new ProcessReadiness(TimeSource.system()), TimeSource.system());
         ResourceStream stream = new ResourceStream("lab", "app", all -> true);
         AtomicInteger listenersAtEnd = new AtomicInteger(-1);
-        Flux<ResourceChange> changes = stream.of(resources, ResourceKind.COMPONENT, (kind, change) -> change)
-                .doOnError(error -> listenersAtEnd.set(resources.listenerCount(ResourceKind.COMPONENT)));
+        Flux<VisibleChange> changes = stream.of(resources, ServedKind.COMPONENT, (kind, change) -> change)
+                .doOnError(error -> listenersAtEnd.set(resources.listenerCount(ServedKind.COMPONENT)));
 
         StepVerifier.create(changes, 0)
                 .then(() -> {
-                    assertThat(resources.listenerCount(ResourceKind.COMPONENT)).isEqualTo(1);
+                    assertThat(resources.listenerCount(ServedKind.COMPONENT)).isEqualTo(1);
                     // One change is prefetched and ten are buffered, so further changes overflow the buffer.
                     IntStream.range(0, 30).forEach(number -> stream.created(component("c" + number)));
                 })
@@ -51,10 +51,10 @@ class ResourceStreamTests {
     @Test
     void changesInOtherNamespacesAreNotStreamed() {
         ResourceCache resources =
-                new ResourceCache(client, "", Duration.ZERO, new Readiness(TimeSource.system()), TimeSource.system());
+                new ResourceCache(client, "", Duration.ZERO, new ProcessReadiness(TimeSource.system()), TimeSource.system());
         ResourceStream stream = new ResourceStream("other", "app", all -> true);
 
-        StepVerifier.create(stream.of(resources, ResourceKind.COMPONENT, (kind, change) -> change))
+        StepVerifier.create(stream.of(resources, ServedKind.COMPONENT, (kind, change) -> change))
                 .then(() -> stream.created(component("c")))
                 .thenCancel()
                 .verify(Duration.ofSeconds(10));

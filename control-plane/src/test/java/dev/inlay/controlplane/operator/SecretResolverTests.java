@@ -32,7 +32,7 @@ class SecretResolverTests {
 
     @Test
     void aReferenceOfAComponentGetsTheValueAsBase64() {
-        JsonNode metadata = resolve(ResourceKind.COMPONENT, """
+        JsonNode metadata = resolve(ServedKind.COMPONENT, """
                         {"metadata":{"name":"c","namespace":"lab"},"spec":{"metadata":[
                           {"name":"redisHost","value":"h"},
                           {"name":"redisPassword","secretKeyRef":{"name":"redis","key":"password"}},
@@ -48,7 +48,7 @@ class SecretResolverTests {
 
     @Test
     void aReferenceToAnotherStoreIsNotResolved() {
-        JsonNode resolved = resolve(ResourceKind.COMPONENT, """
+        JsonNode resolved = resolve(ServedKind.COMPONENT, """
                 {"metadata":{"name":"c","namespace":"lab"},"auth":{"secretStore":"vault"},
                  "spec":{"metadata":[{"name":"p","secretKeyRef":{"name":"missing"}}]}}""");
 
@@ -65,13 +65,13 @@ class SecretResolverTests {
                 "{\"metadata\":{\"name\":\"c\",\"namespace\":\"lab\"},\"spec\":{\"metadata\":[" + items + "]}}",
                 GenericKubernetesResource.class);
 
-        assertThatThrownBy(() -> secrets.resolve(ResourceKind.COMPONENT, component))
+        assertThatThrownBy(() -> secrets.resolve(ServedKind.COMPONENT, component))
                 .hasMessageContaining("more than 4194304 bytes of secrets");
     }
 
     @Test
     void aMissingSecretIsAnError() {
-        assertThatThrownBy(() -> resolve(ResourceKind.COMPONENT, """
+        assertThatThrownBy(() -> resolve(ServedKind.COMPONENT, """
                 {"metadata":{"name":"c","namespace":"lab"},"auth":{"secretStore":"kubernetes"},
                  "spec":{"metadata":[{"name":"p","secretKeyRef":{"name":"missing"}}]}}"""))
                 .hasMessageStartingWith("secrets \"missing\" not found");
@@ -79,7 +79,7 @@ class SecretResolverTests {
 
     @Test
     void secretsInHeadersAndTlsOfEndpointsAreResolved() {
-        JsonNode resolved = resolve(ResourceKind.HTTP_ENDPOINT, """
+        JsonNode resolved = resolve(ServedKind.HTTP_ENDPOINT, """
                 {"metadata":{"name":"e","namespace":"lab"},"spec":{
                   "headers":[{"name":"Authorization","secretKeyRef":{"name":"redis","key":"password"}}],
                   "clientTLS":{"privateKey":{"secretKeyRef":{"name":"redis","key":"password"}},
@@ -92,19 +92,19 @@ class SecretResolverTests {
 
     @Test
     void secretsInTracingHeadersAreResolvedToPlainText() {
-        JsonNode resolved = resolve(ResourceKind.CONFIGURATION, """
+        JsonNode resolved = resolve(ServedKind.CONFIGURATION, """
                 {"metadata":{"name":"x","namespace":"lab"},"spec":{"tracing":{"otel":{"headers":[
                   {"name":"token","secretKeyRef":{"name":"redis","key":"password"}}]}}}}""");
 
         assertThat(resolved.at("/spec/tracing/otel/headers/0/value").asText()).isEqualTo("pw");
-        assertThatThrownBy(() -> resolve(ResourceKind.CONFIGURATION, """
+        assertThatThrownBy(() -> resolve(ServedKind.CONFIGURATION, """
                 {"metadata":{"name":"x","namespace":"lab"},"spec":{"tracing":{"otel":{"headers":[
                   {"name":"token","secretKeyRef":{"name":"redis"}}]}}}}""")).hasMessageContaining("without a key");
     }
 
     @Test
     void secretsInHeadersAndEnvironmentOfMcpServersAreResolved() {
-        JsonNode resolved = resolve(ResourceKind.MCP_SERVER, """
+        JsonNode resolved = resolve(ServedKind.MCP_SERVER, """
                 {"metadata":{"name":"m","namespace":"lab"},"spec":{"endpoint":{
                   "streamableHTTP":{"headers":[{"name":"a","secretKeyRef":{"name":"redis","key":"password"}}]},
                   "stdio":{"env":[{"name":"b","secretKeyRef":{"name":"redis","key":"password"}}]}}}}""");
@@ -114,7 +114,7 @@ class SecretResolverTests {
 
     @Test
     void theConditionsOfAnAccessPolicyArePassedOn() {
-        JsonNode resolved = resolve(ResourceKind.WORKFLOW_ACCESS_POLICY, """
+        JsonNode resolved = resolve(ServedKind.WORKFLOW_ACCESS_POLICY, """
                 {"metadata":{"name":"p","namespace":"lab"},"spec":{"rules":[{"activities":[
                   {"name":"ship","requires":[{"appID":"shop","eventType":"event.raised","name":"paid"}]}]}]}}""");
 
@@ -124,7 +124,7 @@ class SecretResolverTests {
 
     @Test
     void managedFieldsAreRemoved() {
-        JsonNode resolved = resolve(ResourceKind.RESILIENCY, """
+        JsonNode resolved = resolve(ServedKind.RESILIENCY, """
                 {"metadata":{"name":"r","namespace":"lab","managedFields":[{"manager":"kubectl"}]},"spec":{}}""");
 
         assertThat(resolved.get("metadata").has("managedFields")).isFalse();
@@ -143,7 +143,7 @@ class SecretResolverTests {
         assertThat(SecretResolver.toJson(resource).fieldNames()).toIterable().containsExactly("metadata");
     }
 
-    private JsonNode resolve(ResourceKind kind, String json) {
+    private JsonNode resolve(ServedKind kind, String json) {
         try {
             return resolver.resolve(kind, JSON.readValue(json, GenericKubernetesResource.class));
         } catch (IOException e) {

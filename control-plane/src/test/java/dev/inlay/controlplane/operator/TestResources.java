@@ -19,7 +19,7 @@ final class TestResources {
 
     static GenericKubernetesResource component(String name, String namespace, String... scopes) {
         GenericKubernetesResource component = resource(
-                ResourceKind.COMPONENT, name, namespace, Map.of("type", "state.in-memory", "metadata", List.of()));
+                ServedKind.COMPONENT, name, namespace, Map.of("type", "state.in-memory", "metadata", List.of()));
         if (scopes.length > 0) {
             component.setAdditionalProperty("scopes", List.of(scopes));
         }
@@ -27,7 +27,7 @@ final class TestResources {
     }
 
     static GenericKubernetesResource resource(
-            ResourceKind kind, String name, String namespace, Map<String, Object> spec) {
+            ServedKind kind, String name, String namespace, Map<String, Object> spec) {
         GenericKubernetesResource resource = new GenericKubernetesResourceBuilder()
                 .withApiVersion("dapr.io/" + kind.version())
                 .withKind(kind.context().getKind())

@@ -2,7 +2,7 @@ package dev.inlay.controlplane.placement;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.inlay.identity.SpiffeId;
+import dev.inlay.internal.identity.SpiffeId;
 import io.grpc.Status;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -13,8 +13,8 @@ class HostAuthorizationTests {
 
     private static final SpiffeId APP = new SpiffeId("public", "lab", "app-1");
 
-    private static ActorHost host(String namespace, String appId, String... actorTypes) {
-        return new ActorHost("10.0.0.1:50002", 0, appId, namespace, 20, List.of(actorTypes));
+    private static PlacedHost host(String namespace, String appId, String... actorTypes) {
+        return new PlacedHost("10.0.0.1:50002", 0, appId, namespace, 20, List.of(actorTypes));
     }
 
     @Test

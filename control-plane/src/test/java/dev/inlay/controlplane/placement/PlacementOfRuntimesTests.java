@@ -4,14 +4,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import dev.inlay.component.AppIdentity;
-import dev.inlay.controlplane.process.Readiness;
-import dev.inlay.metrics.ProgramMetrics;
+import dev.inlay.controlplane.process.ProcessReadiness;
+import dev.inlay.internal.network.metrics.ProgramMetrics;
+import dev.inlay.internal.network.peer.PeerCredentials;
+import dev.inlay.internal.network.peer.ServiceConnector;
+import dev.inlay.internal.network.placement.GrpcPlacementTransport;
+import dev.inlay.internal.network.placement.PlacementClient;
+import dev.inlay.internal.placement.Placement;
 import dev.inlay.peer.PeerAddress;
-import dev.inlay.peer.PeerCredentials;
-import dev.inlay.peer.ServiceConnector;
-import dev.inlay.placement.GrpcPlacementTransport;
-import dev.inlay.placement.Placement;
-import dev.inlay.placement.PlacementClient;
 import dev.inlay.protocol.placement.v1.Host;
 import dev.inlay.protocol.placement.v1.HostOperation;
 import dev.inlay.protocol.placement.v1.PlacementGrpc;
@@ -60,7 +60,7 @@ class PlacementOfRuntimesTests {
         InetSocketAddress anyPort = new InetSocketAddress("127.0.0.1", 0);
         PlacementOptions options =
                 new PlacementOptions("only", "only", anyPort, false, false, 100, Duration.ofSeconds(2), times);
-        server = new PlacementServer(options, hosts, null, null, new Readiness(time), loops, time);
+        server = new PlacementServer(options, hosts, null, null, new ProcessReadiness(time), loops, time);
         server.start();
     }
 

@@ -19,7 +19,7 @@ final class PlacementScenario implements OrderSink {
 
     private final NamespacePlacement placement;
     private final Map<String, Long> streams = new HashMap<>();
-    private final Map<Long, ActorHost> hosts = new HashMap<>();
+    private final Map<Long, PlacedHost> hosts = new HashMap<>();
     private final List<String> orders = new ArrayList<>();
     private long lastStream;
     private long now;
@@ -44,7 +44,7 @@ final class PlacementScenario implements OrderSink {
 
     private long connect(String name, String... actorTypes) {
         streams.put(name, ++lastStream);
-        hosts.put(lastStream, new ActorHost(name, 0, name, "lab", 20, List.of(actorTypes)));
+        hosts.put(lastStream, new PlacedHost(name, 0, name, "lab", 20, List.of(actorTypes)));
         return lastStream;
     }
 
@@ -72,7 +72,7 @@ final class PlacementScenario implements OrderSink {
     }
 
     void report(String name, String... actorTypes) {
-        hosts.put(stream(name), new ActorHost(name, 0, name, "lab", 20, List.of(actorTypes)));
+        hosts.put(stream(name), new PlacedHost(name, 0, name, "lab", 20, List.of(actorTypes)));
         placement.receive(stream(name), host(name), Operation.REPORT, OptionalLong.empty(), now);
     }
 
@@ -113,7 +113,7 @@ final class PlacementScenario implements OrderSink {
         return Objects.requireNonNull(streams.get(name));
     }
 
-    private ActorHost host(String name) {
+    private PlacedHost host(String name) {
         return Objects.requireNonNull(hosts.get(stream(name)));
     }
 
@@ -121,7 +121,7 @@ final class PlacementScenario implements OrderSink {
         orders.add(Objects.requireNonNull(hosts.get(stream)).name() + ": " + order);
     }
 
-    private static String describe(HostTable table) {
+    private static String describe(PlacementHosts table) {
         Map<String, Object> hosts = new TreeMap<>();
         table.actorTypes().forEach(type -> hosts.put(type, table.hosts(type)));
         return table.version() + " " + hosts;
@@ -133,7 +133,7 @@ final class PlacementScenario implements OrderSink {
     }
 
     @Override
-    public void update(long stream, HostTable table) {
+    public void update(long stream, PlacementHosts table) {
         record(stream, "update " + describe(table));
     }
 
@@ -143,7 +143,7 @@ final class PlacementScenario implements OrderSink {
     }
 
     @Override
-    public void assign(long stream, HostTable table, List<EarlierRing> earlier) {
+    public void assign(long stream, PlacementHosts table, List<EarlierRing> earlier) {
         String waits = earlier.stream()
                 .map(ring -> " except " + ring.actorType() + " of " + ring.holders() + " in " + ring.hosts())
                 .collect(Collectors.joining());

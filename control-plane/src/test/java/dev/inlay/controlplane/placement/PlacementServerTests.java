@@ -3,8 +3,8 @@ package dev.inlay.controlplane.placement;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import dev.inlay.controlplane.process.Readiness;
-import dev.inlay.metrics.ProgramMetrics;
+import dev.inlay.controlplane.process.ProcessReadiness;
+import dev.inlay.internal.network.metrics.ProgramMetrics;
 import dev.inlay.protocol.inlay.placement.v1.HeldActors;
 import dev.inlay.protocol.inlay.placement.v1.HostStatus;
 import dev.inlay.protocol.inlay.placement.v1.PlacementMessage;
@@ -62,7 +62,7 @@ class PlacementServerTests {
                 hosts,
                 null,
                 null,
-                new Readiness(time),
+                new ProcessReadiness(time),
                 loops,
                 time);
         server.start();

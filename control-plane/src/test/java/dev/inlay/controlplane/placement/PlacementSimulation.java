@@ -183,7 +183,7 @@ final class PlacementSimulation implements OrderSink {
     }
 
     @Override
-    public void update(long stream, HostTable table) {
+    public void update(long stream, PlacementHosts table) {
         receive(stream, () -> "update " + describe(table), host -> ((SimulatedDaprd) host).update(table));
     }
 
@@ -193,7 +193,7 @@ final class PlacementSimulation implements OrderSink {
     }
 
     @Override
-    public void assign(long stream, HostTable table, List<EarlierRing> earlier) {
+    public void assign(long stream, PlacementHosts table, List<EarlierRing> earlier) {
         receive(stream, () -> "assign " + describe(table) + " " + earlier, host -> ((SimulatedVersionedHost) host)
                 .assign(table, earlier));
     }
@@ -210,7 +210,7 @@ final class PlacementSimulation implements OrderSink {
                 });
     }
 
-    private static String describe(HostTable table) {
+    private static String describe(PlacementHosts table) {
         return table.version() + " "
                 + table.hosts().stream()
                         .map(host -> host.name() + host.actorTypes())
@@ -242,11 +242,11 @@ final class PlacementSimulation implements OrderSink {
             restartPlacement();
             return;
         }
-        HostTable table = placement.table();
+        PlacementHosts table = placement.table();
         assertThat(table.hosts())
                 .containsExactlyInAnyOrderElementsOf(hosts.stream()
                         .map(SimulatedHost::describe)
-                        .filter(ActorHost::hasActors)
+                        .filter(PlacedHost::hasActors)
                         .toList());
         assertThat(hosts).allSatisfy(host -> assertThat(host.version).isEqualTo(table.version()));
         assertThat(hosts.stream().mapToLong(host -> host.running).reduce(0, (some, more) -> some | more))

@@ -19,7 +19,7 @@ final class SimulatedDaprd extends SimulatedHost {
         super.connect(newStream);
         lockedVersion = -1;
         next = 0;
-        ActorHost host = describe();
+        PlacedHost host = describe();
         simulation.send(this, (placement, now) -> placement.join(newStream, host, now));
     }
 
@@ -30,7 +30,7 @@ final class SimulatedDaprd extends SimulatedHost {
 
     private void answer(Operation operation, OptionalLong answered) {
         long connection = stream;
-        ActorHost host = describe();
+        PlacedHost host = describe();
         simulation.send(this, (placement, now) -> placement.receive(connection, host, operation, answered, now));
     }
 
@@ -43,7 +43,7 @@ final class SimulatedDaprd extends SimulatedHost {
     }
 
     /** Stops the actors that it has lost. Those that it has gained start with the next order. */
-    void update(HostTable table) {
+    void update(PlacementHosts table) {
         simulation.work(this, () -> {
             next = ownedBy(table);
             running &= next;

@@ -46,8 +46,8 @@ abstract class SimulatedHost {
         this.simulation = simulation;
     }
 
-    final ActorHost describe() {
-        return new ActorHost(name, 0, name, "lab", 20, actorTypes);
+    final PlacedHost describe() {
+        return new PlacedHost(name, 0, name, "lab", 20, actorTypes);
     }
 
     /** Connects to placement, for the first time or again. It runs no actors then. */
@@ -71,7 +71,7 @@ abstract class SimulatedHost {
     }
 
     /** The actors that a table gives to it. */
-    final long ownedBy(HostTable table) {
+    final long ownedBy(PlacementHosts table) {
         known |= SampleActors.of(actorTypes);
         return known
                 & table.actorTypes().stream()

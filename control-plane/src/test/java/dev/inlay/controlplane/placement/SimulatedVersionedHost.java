@@ -22,7 +22,7 @@ final class SimulatedVersionedHost extends SimulatedHost {
         super.connect(newStream);
         newest = -1;
         allowed = 0;
-        ActorHost host = describe();
+        PlacedHost host = describe();
         simulation.send(this, (placement, now) -> placement.joinVersioned(newStream, host, now));
     }
 
@@ -30,12 +30,12 @@ final class SimulatedVersionedHost extends SimulatedHost {
     void reportActorTypes() {
         long connection = stream;
         long acknowledged = version;
-        ActorHost host = describe();
+        PlacedHost host = describe();
         simulation.send(this, (placement, now) -> placement.receiveStatus(connection, host, acknowledged, now));
     }
 
     /** Starts the actors that it has gained, stops those that it has lost, and then acknowledges the table. */
-    void assign(HostTable table, List<EarlierRing> earlier) {
+    void assign(PlacementHosts table, List<EarlierRing> earlier) {
         if (table.version() < newest) {
             throw new AssertionError(name + " got version " + table.version() + " after " + newest);
         }
@@ -55,7 +55,7 @@ final class SimulatedVersionedHost extends SimulatedHost {
         }
     }
 
-    private long allowed(HostTable table, List<EarlierRing> earlier) {
+    private long allowed(PlacementHosts table, List<EarlierRing> earlier) {
         long own = ownedBy(table);
         if (respectsOthers) {
             for (EarlierRing ring : earlier) {

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatCode;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
 import dev.inlay.controlplane.identity.CallerIdentity;
-import dev.inlay.identity.SpiffeId;
+import dev.inlay.internal.identity.SpiffeId;
 import dev.inlay.protocol.internal.scheduler.ConcurrencyLimit;
 import dev.inlay.protocol.internal.scheduler.ConcurrencyLimitActor;
 import dev.inlay.protocol.internal.scheduler.WatchJobsRequestInitial;

@@ -1,14 +1,14 @@
 package dev.inlay.controlplane.scheduler;
 
-import dev.inlay.app.JobMessages;
 import dev.inlay.controlplane.scheduler.store.BlockingJobTable;
-import dev.inlay.health.Readiness;
-import dev.inlay.job.internal.trigger.Trigger;
-import dev.inlay.job.remote.RemoteJobScheduler;
-import dev.inlay.peer.PeerCredentials;
-import dev.inlay.peer.ServiceConnector;
-import dev.inlay.scheduler.Job;
-import dev.inlay.scheduler.JobScheduler;
+import dev.inlay.internal.app.JobMessages;
+import dev.inlay.internal.health.Readiness;
+import dev.inlay.internal.job.model.Trigger;
+import dev.inlay.internal.network.peer.PeerCredentials;
+import dev.inlay.internal.network.peer.ServiceConnector;
+import dev.inlay.internal.network.scheduler.RemoteJobScheduler;
+import dev.inlay.internal.schedule.JobScheduler;
+import dev.inlay.internal.schedule.JobSpec;
 import dev.inlay.testkit.internal.job.JobMethodContract;
 import dev.inlay.testkit.internal.job.TestJobs;
 import dev.inlay.testkit.process.FreePorts;
@@ -64,7 +64,7 @@ class ControlPlaneSchedulerContractTests extends JobMethodContract {
     }
 
     @Override
-    protected void store(Job job, Instant due) throws SQLException {
+    protected void store(JobSpec job, Instant due) throws SQLException {
         Trigger trigger = TestJobs.trigger(
                 job.key().name(),
                 TestJobs.ofApp(SHOP.appId()),

@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import dev.inlay.controlplane.scheduler.store.InMemoryJobs;
-import dev.inlay.job.internal.store.JobStore;
-import dev.inlay.job.internal.trigger.JobKeys;
+import dev.inlay.internal.job.model.JobKeys;
+import dev.inlay.internal.job.store.JobStore;
 import dev.inlay.testkit.internal.job.TestJobs;
 import io.fabric8.kubernetes.api.model.NamespaceBuilder;
 import io.fabric8.kubernetes.client.KubernetesClient;

@@ -1,30 +1,30 @@
 package dev.inlay.controlplane.scheduler;
 
-import dev.inlay.RuntimeBuilder;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import dev.inlay.InlayRuntime;
 import dev.inlay.RuntimeOptions;
 import dev.inlay.actor.ActorKey;
-import dev.inlay.actor.RawActorClient;
-import dev.inlay.app.AppHealth;
 import dev.inlay.component.ComponentManifest;
 import dev.inlay.component.ResourceSource;
 import dev.inlay.controlplane.process.ProcessExit;
-import dev.inlay.controlplane.process.Readiness;
-import dev.inlay.job.RawJobClient;
+import dev.inlay.controlplane.process.ProcessReadiness;
+import dev.inlay.internal.actor.RawActorClient;
+import dev.inlay.internal.app.AppHealth;
+import dev.inlay.internal.boot.RuntimeBuilder;
+import dev.inlay.internal.job.client.RawJobClient;
+import dev.inlay.internal.network.metrics.ProgramMetrics;
+import dev.inlay.internal.peer.ServiceAddresses;
+import dev.inlay.internal.schedule.JobData;
+import dev.inlay.internal.schedule.JobKey;
+import dev.inlay.internal.schedule.JobSpec;
+import dev.inlay.internal.schedule.JobTarget;
 import dev.inlay.message.InvokeResponse;
 import dev.inlay.message.MessageBody;
 import dev.inlay.message.MessageHeaders;
-import dev.inlay.metrics.ProgramMetrics;
-import dev.inlay.peer.ServiceAddresses;
 import dev.inlay.process.log.LogOutput;
 import dev.inlay.scheduler.FailurePolicy;
-import dev.inlay.scheduler.Job;
-import dev.inlay.scheduler.JobData;
-import dev.inlay.scheduler.JobKey;
-import dev.inlay.scheduler.JobTarget;
 import dev.inlay.state.StateValue;
 import dev.inlay.state.StoreDelete;
 import dev.inlay.state.StoredValue;
@@ -93,7 +93,7 @@ class JobMoveTests {
                         new Properties()),
                 null,
                 null,
-                new Readiness(time),
+                new ProcessReadiness(time),
                 new ProcessExit(LogOutput.to(OutputStream.nullOutputStream(), time), code -> {}),
                 new SchedulerMetrics(new ProgramMetrics()),
                 loops,
@@ -147,12 +147,12 @@ class JobMoveTests {
 
     private static void schedule(InlayRuntime runtime, String... names) {
         for (String name : names) {
-            Job job = new Job(new JobKey(JobTarget.APPLICATION, name), null, "1h", null, null, DATA, null);
+            JobSpec job = new JobSpec(new JobKey(JobTarget.APPLICATION, name), null, "1h", null, null, DATA, null);
             runtime.client(RawJobClient.class).schedule(job, false).block(LIMIT);
         }
     }
 
-    private static List<Job> jobs(InlayRuntime runtime) {
+    private static List<JobSpec> jobs(InlayRuntime runtime) {
         return Objects.requireNonNull(
                 runtime.client(RawJobClient.class).list().collectList().block(LIMIT));
     }
@@ -162,11 +162,11 @@ class JobMoveTests {
     }
 
     private static void remind(InlayRuntime runtime, JobTarget actor) {
-        Job reminder = new Job(new JobKey(actor, "expire"), null, "30m", null, null, DATA, POLICY);
+        JobSpec reminder = new JobSpec(new JobKey(actor, "expire"), null, "30m", null, null, DATA, POLICY);
         runtime.client(RawActorClient.class).createReminder(reminder, true).block(LIMIT);
     }
 
-    private static Job reminder(InlayRuntime runtime) {
+    private static JobSpec reminder(InlayRuntime runtime) {
         return Objects.requireNonNull(runtime.client(RawActorClient.class)
                 .getReminder(new ActorKey("Cart", "42"), "expire")
                 .block(LIMIT));
@@ -200,13 +200,13 @@ class JobMoveTests {
 
     /** Has five triggers, of which the first is due at once. */
     private static void scheduleReport(InlayRuntime runtime, Instant first) {
-        Job job = new Job(
+        JobSpec job = new JobSpec(
                 new JobKey(JobTarget.APPLICATION, "report"), "@every 1h", first.toString(), "30h", 5, DATA, POLICY);
         runtime.client(RawJobClient.class).schedule(job, false).block(LIMIT);
     }
 
-    private static Job restOfReport(Instant first) {
-        return new Job(
+    private static JobSpec restOfReport(Instant first) {
+        return new JobSpec(
                 new JobKey(JobTarget.APPLICATION, "report"),
                 "@every 1h",
                 first.plus(Duration.ofHours(1)).toString(),
@@ -217,7 +217,7 @@ class JobMoveTests {
     }
 
     private static void assertReminderKeepsItsTime(InlayRuntime runtime, Instant from, Instant to) {
-        Job moved = reminder(runtime);
+        JobSpec moved = reminder(runtime);
         assertThat(Instant.parse(moved.dueTime()).minus(Duration.ofMinutes(30))).isBetween(from, to);
         assertThat(moved.data()).isEqualTo(DATA);
         assertThat(moved.failurePolicy()).isEqualTo(POLICY);

@@ -1,9 +1,9 @@
 package dev.inlay.controlplane.scheduler;
 
-import dev.inlay.job.local.LocalJobScheduler;
-import dev.inlay.scheduler.Job;
-import dev.inlay.scheduler.JobScheduler;
-import dev.inlay.state.ActorStore;
+import dev.inlay.internal.job.scheduler.LocalJobScheduler;
+import dev.inlay.internal.schedule.JobScheduler;
+import dev.inlay.internal.schedule.JobSpec;
+import dev.inlay.internal.state.ActorStore;
 import dev.inlay.state.StateFeature;
 import dev.inlay.state.StateStore;
 import dev.inlay.state.StateValue;
@@ -35,7 +35,7 @@ class LocalSchedulerContractTests extends JobMethodContract {
     protected void stop() {}
 
     @Override
-    protected void store(Job job, Instant due) {
+    protected void store(JobSpec job, Instant due) {
         String schedule = job.schedule() == null ? "null" : '"' + job.schedule() + '"';
         String json = """
                 {"name":"%s","schedule":%s,"dueTime":"%s","dataType":"","data":"","drop":false,"created":"%s","due":"%s",

@@ -4,14 +4,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.protobuf.Any;
 import dev.inlay.controlplane.scheduler.store.InMemoryJobs;
-import dev.inlay.internal.schedule.Outcome;
-import dev.inlay.job.internal.delivery.Delivery;
-import dev.inlay.job.internal.delivery.Outlet;
-import dev.inlay.job.internal.delivery.Subscription;
-import dev.inlay.job.internal.delivery.TriggerLoop;
-import dev.inlay.job.internal.store.JobStore;
-import dev.inlay.job.internal.trigger.JobTimes;
-import dev.inlay.job.internal.trigger.Trigger;
+import dev.inlay.internal.job.model.JobTimes;
+import dev.inlay.internal.job.model.Trigger;
+import dev.inlay.internal.job.store.JobStore;
+import dev.inlay.internal.job.trigger.Outlet;
+import dev.inlay.internal.job.trigger.TriggerDelivery;
+import dev.inlay.internal.job.trigger.TriggerLoop;
+import dev.inlay.internal.job.trigger.TriggerSubscription;
+import dev.inlay.internal.schedule.TriggerOutcome;
 import dev.inlay.testkit.internal.job.TestJobs;
 import dev.inlay.time.TimeSource;
 import java.time.Duration;
@@ -31,7 +31,7 @@ import reactor.test.scheduler.VirtualTimeScheduler;
 class LostReplyTests implements Outlet {
 
     private static final Trigger ORDER = TestJobs.trigger("order", TestJobs.ofApp("shop"), Instant.EPOCH);
-    private static final Subscription SHOP = new Subscription(Set.of(ORDER.target()), List.of());
+    private static final TriggerSubscription SHOP = new TriggerSubscription(Set.of(ORDER.target()), List.of());
     private static final UnaryOperator<Mono<?>> INTACT = call -> call;
 
     private final VirtualTimeScheduler clock = VirtualTimeScheduler.create();
@@ -47,7 +47,7 @@ class LostReplyTests implements Outlet {
             1 << 20,
             clock,
             TimeSource.of(clock));
-    private final List<Delivery> deliveries = new ArrayList<>();
+    private final List<TriggerDelivery> deliveries = new ArrayList<>();
 
     @Override
     public boolean isReady() {
@@ -55,7 +55,7 @@ class LostReplyTests implements Outlet {
     }
 
     @Override
-    public void send(Delivery delivery, Any data) {
+    public void send(TriggerDelivery delivery, Any data) {
         deliveries.add(delivery);
     }
 
@@ -72,7 +72,7 @@ class LostReplyTests implements Outlet {
         clock.advanceTimeBy(Duration.ofSeconds(10));
 
         assertThat(deliveries).hasSize(1);
-        app.finish(deliveries.get(0).id(), Outcome.SUCCEEDED);
+        app.finish(deliveries.get(0).id(), TriggerOutcome.SUCCEEDED);
         assertThat(store.get(ORDER.key()).blockOptional()).isEmpty();
     }
 

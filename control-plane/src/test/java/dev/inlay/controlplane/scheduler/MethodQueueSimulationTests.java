@@ -2,8 +2,8 @@ package dev.inlay.controlplane.scheduler;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.inlay.job.internal.delivery.MethodOffer;
-import dev.inlay.job.internal.trigger.TaskNames;
+import dev.inlay.internal.job.model.MethodOffer;
+import dev.inlay.internal.job.model.TaskNames;
 import dev.inlay.protocol.internal.scheduler.Job;
 import dev.inlay.testkit.internal.job.TestJobs;
 import java.time.Duration;

@@ -1,6 +1,5 @@
 package dev.inlay.controlplane.scheduler;
 
-import dev.inlay.RuntimeBuilder;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatNoException;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -8,15 +7,16 @@ import static org.awaitility.Awaitility.await;
 
 import dev.inlay.InlayRuntime;
 import dev.inlay.RuntimeOptions;
-import dev.inlay.app.AppHealth;
 import dev.inlay.component.AppIdentity;
-import dev.inlay.job.remote.internal.SchedulerRules;
+import dev.inlay.internal.app.AppHealth;
+import dev.inlay.internal.boot.RuntimeBuilder;
+import dev.inlay.internal.network.scheduler.SchedulerRules;
+import dev.inlay.internal.peer.ServiceAddresses;
+import dev.inlay.internal.pubsub.Subscription;
+import dev.inlay.internal.pubsub.TopicRegistry;
 import dev.inlay.message.InvokeResponse;
 import dev.inlay.message.MessageBody;
 import dev.inlay.message.MessageHeaders;
-import dev.inlay.peer.ServiceAddresses;
-import dev.inlay.pubsub.Subscription;
-import dev.inlay.pubsub.TopicRegistry;
 import dev.inlay.testkit.process.FreePorts;
 import dev.inlay.time.TimeSource;
 import io.grpc.CallOptions;

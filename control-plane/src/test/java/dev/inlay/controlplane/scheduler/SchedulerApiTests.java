@@ -9,12 +9,16 @@ import com.google.protobuf.ByteString;
 import com.google.protobuf.Duration;
 import dev.inlay.component.AppIdentity;
 import dev.inlay.controlplane.process.ProcessExit;
-import dev.inlay.controlplane.process.Readiness;
+import dev.inlay.controlplane.process.ProcessReadiness;
 import dev.inlay.controlplane.scheduler.TestApp.Answer;
-import dev.inlay.job.remote.RemoteJobScheduler;
-import dev.inlay.metrics.ProgramMetrics;
-import dev.inlay.peer.PeerCredentials;
-import dev.inlay.peer.ServiceConnector;
+import dev.inlay.internal.network.metrics.ProgramMetrics;
+import dev.inlay.internal.network.peer.PeerCredentials;
+import dev.inlay.internal.network.peer.ServiceConnector;
+import dev.inlay.internal.network.scheduler.RemoteJobScheduler;
+import dev.inlay.internal.schedule.DueJob;
+import dev.inlay.internal.schedule.JobData;
+import dev.inlay.internal.schedule.JobKey;
+import dev.inlay.internal.schedule.JobTarget;
 import dev.inlay.process.log.LogOutput;
 import dev.inlay.protocol.internal.api.CommonProtos.JobFailurePolicy;
 import dev.inlay.protocol.internal.api.CommonProtos.JobFailurePolicyConstant;
@@ -27,10 +31,6 @@ import dev.inlay.protocol.internal.scheduler.WatchHostsRequest;
 import dev.inlay.protocol.internal.scheduler.WatchHostsResponse;
 import dev.inlay.protocol.internal.scheduler.WatchJobsRequestInitial;
 import dev.inlay.protocol.internal.scheduler.WatchJobsResponse;
-import dev.inlay.scheduler.DueJob;
-import dev.inlay.scheduler.JobData;
-import dev.inlay.scheduler.JobKey;
-import dev.inlay.scheduler.JobTarget;
 import dev.inlay.testkit.internal.job.TestJobs;
 import dev.inlay.testkit.process.FreePorts;
 import dev.inlay.time.TimeSource;
@@ -86,7 +86,7 @@ class SchedulerApiTests {
                         new Properties()),
                 null,
                 null,
-                new Readiness(time),
+                new ProcessReadiness(time),
                 new ProcessExit(LogOutput.to(OutputStream.nullOutputStream(), time), code -> {}),
                 new SchedulerMetrics(metrics),
                 loops,
@@ -457,7 +457,7 @@ class SchedulerApiTests {
                 app,
                 List.of("127.0.0.1:" + port),
                 address -> connector.connect(address, "dapr-scheduler"),
-                new dev.inlay.health.Readiness(),
+                new dev.inlay.internal.health.Readiness(),
                 TimeSource.system());
         client.start();
         List<DueJob> due = new CopyOnWriteArrayList<>();
@@ -468,7 +468,7 @@ class SchedulerApiTests {
         JobData data = new JobData("text", new byte[] {1});
 
         for (JobKey key : List.of(job, reminder)) {
-            client.schedule(new dev.inlay.scheduler.Job(key, null, "0s", null, null, data, null), false)
+            client.schedule(new dev.inlay.internal.schedule.JobSpec(key, null, "0s", null, null, data, null), false)
                     .block();
         }
 

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.google.protobuf.Any;
 import com.google.protobuf.StringValue;
-import dev.inlay.controlplane.process.Readiness;
+import dev.inlay.controlplane.process.ProcessReadiness;
 import dev.inlay.controlplane.scheduler.TestApp.Answer;
 import dev.inlay.controlplane.scheduler.store.JdbcJobStore;
 import dev.inlay.protocol.internal.scheduler.Job;
@@ -59,7 +59,7 @@ class SchedulerFailoverTests {
     private Duration skew = Duration.ZERO;
     private final TimeSource time =
             TimeSource.system().withClock(() -> Instant.now().plus(skew));
-    private final Readiness readiness = new Readiness(time);
+    private final ProcessReadiness readiness = new ProcessReadiness(time);
     private final List<Integer> exits = new CopyOnWriteArrayList<>();
     private final Deque<AutoCloseable> resources = new ArrayDeque<>();
     private String database = "";

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
 import dev.inlay.controlplane.flag.CommandLine;
 import dev.inlay.controlplane.flag.Role;
-import dev.inlay.controlplane.process.StartupException;
+import dev.inlay.controlplane.process.RoleStartException;
 import dev.inlay.process.flag.InvalidFlagException;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -52,7 +52,7 @@ class SchedulerOptionsTests {
 
     @Test
     void refusesToReplaceThePlacementService() {
-        assertThatExceptionOfType(StartupException.class)
+        assertThatExceptionOfType(RoleStartException.class)
                 .isThrownBy(() -> read(Map.of(), "--placement-enabled=true"))
                 .withMessageContaining("a placement service");
     }
@@ -60,7 +60,7 @@ class SchedulerOptionsTests {
     @Test
     void doesNotIgnoreAnEtcdOfTheUser() {
         for (String flag : List.of("--etcd-embed=false", "--etcd-client-endpoints=etcd:2379")) {
-            assertThatExceptionOfType(StartupException.class)
+            assertThatExceptionOfType(RoleStartException.class)
                     .isThrownBy(() -> read(Map.of(), flag))
                     .withMessageContaining("not in etcd")
                     .withMessageContaining("--database-url");

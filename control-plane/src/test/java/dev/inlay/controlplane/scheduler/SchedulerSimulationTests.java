@@ -2,7 +2,7 @@ package dev.inlay.controlplane.scheduler;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.inlay.job.internal.delivery.MethodOffer;
+import dev.inlay.internal.job.model.MethodOffer;
 import dev.inlay.protocol.internal.scheduler.Job;
 import java.time.Duration;
 import java.time.Instant;

@@ -2,19 +2,19 @@ package dev.inlay.controlplane.scheduler;
 
 import com.google.protobuf.Any;
 import dev.inlay.controlplane.scheduler.store.InMemoryJobs;
+import dev.inlay.internal.job.model.JobKeys;
+import dev.inlay.internal.job.model.JobTimes;
+import dev.inlay.internal.job.model.MethodOffer;
+import dev.inlay.internal.job.model.Trigger;
+import dev.inlay.internal.job.store.JobStore;
+import dev.inlay.internal.job.trigger.Outlet;
+import dev.inlay.internal.job.trigger.ReplicaRegistration;
+import dev.inlay.internal.job.trigger.TriggerDelivery;
+import dev.inlay.internal.job.trigger.TriggerListener;
+import dev.inlay.internal.job.trigger.TriggerLoop;
+import dev.inlay.internal.job.trigger.TriggerSubscription;
 import dev.inlay.internal.schedule.NextAttempt;
-import dev.inlay.internal.schedule.Outcome;
-import dev.inlay.job.internal.delivery.Delivery;
-import dev.inlay.job.internal.delivery.MethodOffer;
-import dev.inlay.job.internal.delivery.Outlet;
-import dev.inlay.job.internal.delivery.Subscription;
-import dev.inlay.job.internal.delivery.TriggerListener;
-import dev.inlay.job.internal.delivery.TriggerLoop;
-import dev.inlay.job.internal.replica.Membership;
-import dev.inlay.job.internal.store.JobStore;
-import dev.inlay.job.internal.trigger.JobKeys;
-import dev.inlay.job.internal.trigger.JobTimes;
-import dev.inlay.job.internal.trigger.Trigger;
+import dev.inlay.internal.schedule.TriggerOutcome;
 import dev.inlay.protocol.internal.scheduler.Job;
 import dev.inlay.protocol.internal.scheduler.JobMetadata;
 import dev.inlay.testkit.internal.job.TestJobs;
@@ -43,7 +43,7 @@ final class SimulatedCluster {
 
     static final TriggerListener NO_METRICS = new TriggerListener() {
         @Override
-        public void finished(Delivery delivery, boolean succeeded, Duration latency) {}
+        public void finished(TriggerDelivery delivery, boolean succeeded, Duration latency) {}
 
         @Override
         public void undelivered(String target) {}
@@ -144,19 +144,19 @@ final class SimulatedCluster {
 
         private final JobStore store = jobs.connect(this::call);
         private final TriggerLoop triggers = new TriggerLoop(store, times, NO_METRICS, 16 << 20, 16 << 20, clock, time);
-        private final Membership membership;
+        private final ReplicaRegistration membership;
         private Duration pause = Duration.ZERO;
         private boolean isStopping;
         private boolean isDown;
         private boolean losesReply;
 
         private Replica(String id) {
-            membership = new Membership(
+            membership = new ReplicaRegistration(
                     store,
                     triggers,
                     id,
                     id + ":50006",
-                    new Membership.Availability(() -> {}, reason -> {}),
+                    new ReplicaRegistration.Availability(() -> {}, reason -> {}),
                     () -> violations.add("replica " + id + " was replaced"),
                     time);
             membership.start();
@@ -246,7 +246,7 @@ final class SimulatedCluster {
         private App(Replica replica, String appId, List<MethodOffer> methods) {
             this.replica = replica;
             this.connection = replica.triggers.connect(
-                    new Subscription(Set.of(JobKeys.appTarget("default", appId)), List.of())
+                    new TriggerSubscription(Set.of(JobKeys.appTarget("default", appId)), List.of())
                             .withMethods(JobKeys.appTarget("default", appId), methods),
                     this);
         }
@@ -257,13 +257,13 @@ final class SimulatedCluster {
         }
 
         @Override
-        public void send(Delivery delivery, Any data) {
+        public void send(TriggerDelivery delivery, Any data) {
             if (isClosed || replica.isDown) {
                 return;
             }
             if (declines) {
                 connection.yieldToOtherReplicas();
-                connection.finish(delivery.id(), Outcome.declined("no handler"));
+                connection.finish(delivery.id(), TriggerOutcome.declined("no handler"));
                 return;
             }
             delivered(delivery.trigger());
@@ -282,7 +282,7 @@ final class SimulatedCluster {
                         runningKeys.remove(key);
                         if (!isClosed && !replica.isDown) {
                             returned.add(attempt(delivery.trigger()));
-                            connection.finish(delivery.id(), succeeds ? Outcome.SUCCEEDED : Outcome.failed("no"));
+                            connection.finish(delivery.id(), succeeds ? TriggerOutcome.SUCCEEDED : TriggerOutcome.failed("no"));
                         }
                     },
                     1 + random.nextInt(300),

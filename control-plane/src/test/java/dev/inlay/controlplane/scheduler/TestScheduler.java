@@ -3,8 +3,8 @@ package dev.inlay.controlplane.scheduler;
 import static org.awaitility.Awaitility.await;
 
 import dev.inlay.controlplane.process.ProcessExit;
-import dev.inlay.controlplane.process.Readiness;
-import dev.inlay.metrics.ProgramMetrics;
+import dev.inlay.controlplane.process.ProcessReadiness;
+import dev.inlay.internal.network.metrics.ProgramMetrics;
 import dev.inlay.process.log.LogOutput;
 import dev.inlay.time.TimeSource;
 import java.io.OutputStream;
@@ -21,7 +21,7 @@ final class TestScheduler {
 
     /** Returns when it answers calls. */
     static SchedulerServer start(int port, String databaseUrl, LoopResources loops, TimeSource time) {
-        return start("only", port, databaseUrl, new Readiness(time), code -> {}, loops, time);
+        return start("only", port, databaseUrl, new ProcessReadiness(time), code -> {}, loops, time);
     }
 
     /** The same for a replica whose readiness and exit code matter. */
@@ -29,7 +29,7 @@ final class TestScheduler {
             String id,
             int port,
             String databaseUrl,
-            Readiness readiness,
+            ProcessReadiness readiness,
             IntConsumer exit,
             LoopResources loops,
             TimeSource time) {

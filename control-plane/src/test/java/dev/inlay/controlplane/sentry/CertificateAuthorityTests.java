@@ -3,11 +3,11 @@ package dev.inlay.controlplane.sentry;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.inlay.controlplane.process.StartupException;
+import dev.inlay.controlplane.process.RoleStartException;
 import dev.inlay.controlplane.sentry.StoredBundle.Part;
-import dev.inlay.identity.Pem;
-import dev.inlay.identity.SpiffeId;
-import dev.inlay.metrics.ProgramMetrics;
+import dev.inlay.internal.identity.Pem;
+import dev.inlay.internal.identity.SpiffeId;
+import dev.inlay.internal.network.metrics.ProgramMetrics;
 import dev.inlay.time.TimeSource;
 import io.fabric8.kubernetes.api.model.ConfigMap;
 import io.fabric8.kubernetes.api.model.ConfigMapBuilder;
@@ -208,7 +208,7 @@ class CertificateAuthorityTests {
         assertThat(running.certificates()).isEqualTo(roots);
         assertThat(secret().getData()).isEqualTo(half);
         assertThatThrownBy(this::startedAuthority)
-                .isInstanceOf(StartupException.class)
+                .isInstanceOf(RoleStartException.class)
                 .hasMessageStartingWith("the credentials in the secret and configmap dapr-system/dapr-trust-bundle are"
                         + " incomplete: " + key + " is missing (expected: ");
     }
@@ -220,7 +220,7 @@ class CertificateAuthorityTests {
         clock.advanceTimeBy(Duration.ofDays(400));
 
         assertThatThrownBy(this::startedAuthority)
-                .isInstanceOf(StartupException.class)
+                .isInstanceOf(RoleStartException.class)
                 .hasMessageContaining("failed to verify CA bundle: issuer chain cannot be verified")
                 .hasMessageContaining("expired");
         assertThat(secret().getData()).isEqualTo(before);
@@ -237,7 +237,7 @@ class CertificateAuthorityTests {
         try (KubernetesClient unreachableClient =
                 new KubernetesClientBuilder().withConfig(unreachableConfig).build()) {
             assertThatThrownBy(() -> certificateAuthority(unreachableClient).open())
-                    .isInstanceOf(StartupException.class)
+                    .isInstanceOf(RoleStartException.class)
                     .hasMessageStartingWith("failed to get trust bundle secret dapr-system/dapr-trust-bundle: ");
         }
         assertThat(startedAuthority().certificates()).isEqualTo(roots);

@@ -3,7 +3,7 @@ package dev.inlay.controlplane.sentry;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.inlay.controlplane.process.StartupException;
+import dev.inlay.controlplane.process.RoleStartException;
 import dev.inlay.controlplane.sentry.StoredBundle.Part;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -59,7 +59,7 @@ class FileBundleStoreTests {
         FileBundleStore interrupted = storeThatFailsAfter(moves);
         interrupted.read();
 
-        assertThatThrownBy(() -> interrupted.write(NEXT)).isInstanceOf(StartupException.class);
+        assertThatThrownBy(() -> interrupted.write(NEXT)).isInstanceOf(RoleStartException.class);
 
         assertThat(store().read()).isEqualTo(moves == 0 ? BEFORE : NEXT);
         assertThat(folder.resolve("next-issuer.crt").toFile().exists()).isEqualTo(moves == 0);

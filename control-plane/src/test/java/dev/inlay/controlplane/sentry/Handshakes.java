@@ -1,8 +1,8 @@
 package dev.inlay.controlplane.sentry;
 
-import dev.inlay.identity.IdentityTls;
-import dev.inlay.identity.PeerMatchers;
-import dev.inlay.identity.WorkloadIdentity;
+import dev.inlay.internal.network.identity.IdentityTls;
+import dev.inlay.internal.network.identity.PeerMatchers;
+import dev.inlay.internal.network.identity.WorkloadIdentity;
 import dev.inlay.time.TimeSource;
 import java.nio.ByteBuffer;
 import javax.net.ssl.SSLEngine;

@@ -18,10 +18,10 @@ import com.nimbusds.jose.jwk.gen.ECKeyGenerator;
 import com.nimbusds.jose.util.Base64URL;
 import com.nimbusds.jwt.JWTClaimsSet;
 import com.nimbusds.jwt.SignedJWT;
-import dev.inlay.controlplane.process.StartupException;
+import dev.inlay.controlplane.process.RoleStartException;
 import dev.inlay.controlplane.sentry.RequestValidator.RejectedException;
-import dev.inlay.identity.KeyAlgorithm;
-import dev.inlay.identity.SpiffeId;
+import dev.inlay.internal.identity.KeyAlgorithm;
+import dev.inlay.internal.identity.SpiffeId;
 import dev.inlay.protocol.sentry.v1.SignCertificateRequest;
 import dev.inlay.time.TimeSource;
 import java.nio.charset.StandardCharsets;
@@ -157,7 +157,7 @@ class JwksValidatorTests {
     @Test
     void aMissingSourceFailsTheStart() {
         assertThatThrownBy(() -> validate("", "any"))
-                .isInstanceOf(StartupException.class)
+                .isInstanceOf(RoleStartException.class)
                 .hasMessage(
                         "failed to create validator jwks: the option source is missing (expected: a URL, a file or the"
                                 + " keys themselves)");

@@ -3,7 +3,7 @@ package dev.inlay.controlplane.sentry;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.inlay.controlplane.process.StartupException;
+import dev.inlay.controlplane.process.RoleStartException;
 import dev.inlay.controlplane.sentry.StoredBundle.Part;
 import dev.inlay.time.TimeSource;
 import io.fabric8.kubernetes.api.model.ConfigMapBuilder;
@@ -133,7 +133,7 @@ class KubernetesBundleStoreTests {
                 .delete();
 
         assertThatThrownBy(() -> store().read())
-                .isInstanceOf(StartupException.class)
+                .isInstanceOf(RoleStartException.class)
                 .hasMessage(
                         "the secret dapr-system/dapr-trust-bundle does not exist (expected: an empty secret before the"
                                 + " first start, as the chart creates it)");

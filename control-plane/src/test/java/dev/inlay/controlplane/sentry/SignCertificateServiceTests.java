@@ -5,10 +5,10 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.google.protobuf.ByteString;
 import dev.inlay.controlplane.sentry.RootRotation.Times;
-import dev.inlay.identity.KeyAlgorithm;
-import dev.inlay.identity.Pem;
-import dev.inlay.identity.SpiffeId;
-import dev.inlay.metrics.ProgramMetrics;
+import dev.inlay.internal.identity.KeyAlgorithm;
+import dev.inlay.internal.identity.Pem;
+import dev.inlay.internal.identity.SpiffeId;
+import dev.inlay.internal.network.metrics.ProgramMetrics;
 import dev.inlay.protocol.sentry.v1.SignCertificateRequest;
 import dev.inlay.protocol.sentry.v1.SignCertificateRequest.TokenValidator;
 import dev.inlay.protocol.sentry.v1.SignCertificateResponse;

@@ -3,10 +3,10 @@ package dev.inlay.controlplane.webhook;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import dev.inlay.identity.IdentityTls;
-import dev.inlay.identity.KeyAlgorithm;
-import dev.inlay.identity.SpiffeId;
-import dev.inlay.identity.Svid;
+import dev.inlay.internal.identity.KeyAlgorithm;
+import dev.inlay.internal.identity.SpiffeId;
+import dev.inlay.internal.identity.Svid;
+import dev.inlay.internal.network.identity.IdentityTls;
 import dev.inlay.testkit.identity.TestAuthority;
 import dev.inlay.testkit.identity.TestWorkload;
 import dev.inlay.time.TimeSource;

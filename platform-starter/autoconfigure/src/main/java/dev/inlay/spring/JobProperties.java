@@ -1,6 +1,6 @@
 package dev.inlay.spring;
 
-import dev.inlay.job.internal.store.RetentionRules;
+import dev.inlay.internal.job.store.RetentionRules;
 import java.time.Duration;
 import java.util.List;
 import org.jspecify.annotations.Nullable;

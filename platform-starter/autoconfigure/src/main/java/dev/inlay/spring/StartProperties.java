@@ -28,7 +28,8 @@ public record StartProperties(
     }
 
     /** A guess, for savings that must be decided before the properties are bound. */
-    static boolean mayKeepPortClosed(Environment environment) {
+    @InternalApi
+public static boolean mayKeepPortClosed(Environment environment) {
         try {
             String port = environment.getProperty("inlay.start.port");
             return (port == null ? mayHaveCluster(environment) : !port.strip().equalsIgnoreCase("always"))
@@ -40,7 +41,8 @@ public record StartProperties(
     }
 
     /** The same kind of guess. */
-    static boolean mayHaveCluster(Environment environment) {
+    @InternalApi
+public static boolean mayHaveCluster(Environment environment) {
         try {
             String store = environment.getProperty("inlay.cluster.store");
             String url = environment.getProperty("spring.datasource.url", "");

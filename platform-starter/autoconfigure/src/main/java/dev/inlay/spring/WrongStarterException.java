@@ -1,5 +1,6 @@
 package dev.inlay.spring;
 
+import dev.inlay.annotation.InternalApi;
 import java.util.List;
 import java.util.stream.Collectors;
 
@@ -10,7 +11,8 @@ public final class WrongStarterException extends IllegalStateException {
 
     private final String expected;
 
-    WrongStarterException(String version, int major, List<Integer> found) {
+    @InternalApi
+public WrongStarterException(String version, int major, List<Integer> found) {
         super("The application uses Spring Boot " + version + ", but Inlay's starter on the class path is "
                 + (found.isEmpty()
                         ? "missing."

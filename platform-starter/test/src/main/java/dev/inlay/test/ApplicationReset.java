@@ -1,7 +1,7 @@
 package dev.inlay.test;
 
 import dev.inlay.InlayRuntime;
-import dev.inlay.binding.internal.BindingRegistry;
+import dev.inlay.internal.binding.BindingRegistry;
 import dev.inlay.spring.test.TestEvents;
 import java.time.Duration;
 import java.time.Instant;

@@ -1,7 +1,7 @@
 package dev.inlay.test;
 
-import dev.inlay.test.Activity.Operation;
-import dev.inlay.time.Durations;
+import dev.inlay.internal.time.Durations;
+import dev.inlay.test.RunningWork.Operation;
 import dev.inlay.time.TimeSource;
 import java.time.Duration;
 import java.util.Map;
@@ -11,14 +11,14 @@ import java.util.WeakHashMap;
 final class CallTimeout {
 
     private final Timeline timeline;
-    private final Activity activity;
+    private final RunningWork activity;
     private final TimeSource realTime = TimeSource.system();
     private final Map<Operation, Seen> calls = new WeakHashMap<>();
 
     /** When a call was first seen at a virtual time. */
     private record Seen(long virtualTime, long realTime) {}
 
-    CallTimeout(Timeline timeline, Activity activity) {
+    CallTimeout(Timeline timeline, RunningWork activity) {
         this.timeline = timeline;
         this.activity = activity;
     }

@@ -105,6 +105,6 @@ record FailingComponent(
         MessageHandler whenAvailable = message -> Mono.defer(fault::whenAvailable)
                 .then(scheduler.unattended(Mono.defer(
                         () -> isInMemory && scheduler.isEndingTest() ? Mono.empty() : handler.handle(message))));
-        return isInMemory ? new Redelivery(whenAvailable, scheduler) : whenAvailable;
+        return isInMemory ? new TestRedelivery(whenAvailable, scheduler) : whenAvailable;
     }
 }

@@ -1,6 +1,6 @@
 package dev.inlay.test;
 
-import dev.inlay.workflow.internal.typed.BeanWorkflows;
+import dev.inlay.internal.workflow.typed.BeanWorkflows;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;

@@ -1,8 +1,8 @@
 package dev.inlay.test;
 
-import dev.inlay.test.Activity.Operation;
-import dev.inlay.time.Durations;
-import dev.inlay.time.internal.DetachedThreads;
+import dev.inlay.internal.time.DetachedThreads;
+import dev.inlay.internal.time.Durations;
+import dev.inlay.test.RunningWork.Operation;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -41,7 +41,7 @@ final class TimeDriver {
     private static final long TIMEOUT_CHECK_MILLIS = 100;
 
     private final Timeline timeline;
-    private final Activity activity;
+    private final RunningWork activity;
     private final int maxSteps;
     private final ScheduledThreadPoolExecutor executor = newExecutor("inlay-virtual-time");
 
@@ -71,7 +71,7 @@ final class TimeDriver {
     }
 
     /** @param maxSteps how many timers may cause work in one advance */
-    TimeDriver(Timeline timeline, Activity activity, int maxSteps) {
+    TimeDriver(Timeline timeline, RunningWork activity, int maxSteps) {
         this.timeline = timeline;
         this.activity = activity;
         this.maxSteps = maxSteps;

@@ -1,6 +1,6 @@
 package dev.inlay.test;
 
-import dev.inlay.time.internal.ControlledScheduler;
+import dev.inlay.internal.time.ControlledScheduler;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.concurrent.CancellationException;
@@ -26,7 +26,7 @@ final class VirtualScheduler implements ControlledScheduler {
     }
 
     private final Timeline timeline;
-    private final Activity activity = new Activity(this, this::wake);
+    private final RunningWork activity = new RunningWork(this, this::wake);
     private final TimeDriver driver;
     private volatile boolean isEndingTest;
 
@@ -54,18 +54,18 @@ final class VirtualScheduler implements ControlledScheduler {
 
     @Override
     public <T> Mono<T> work(Supplier<String> description, Mono<T> work) {
-        return activity.track(Activity.Kind.WORK, description, work);
+        return activity.track(RunningWork.Kind.WORK, description, work);
     }
 
     @Override
     public <T> Mono<T> waitFor(Mono<T> result) {
-        return activity.track(Activity.Kind.WAIT, () -> "", result);
+        return activity.track(RunningWork.Kind.WAIT, () -> "", result);
     }
 
     @Override
     public Mono<Long> pause(Duration delay) {
         return activity.track(
-                Activity.Kind.PAUSE,
+                RunningWork.Kind.PAUSE,
                 () -> "",
                 Mono.defer(() -> isEndingTest ? Mono.error(testEnded()) : Mono.delay(delay, this)));
     }

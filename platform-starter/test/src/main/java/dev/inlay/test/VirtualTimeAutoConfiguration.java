@@ -1,14 +1,14 @@
 package dev.inlay.test;
 
-import dev.inlay.RuntimeBuilder;
 import dev.inlay.InlayRuntime;
 import dev.inlay.codec.JsonCodec;
+import dev.inlay.internal.boot.RuntimeBuilder;
+import dev.inlay.internal.workflow.typed.BeanWorkflows;
+import dev.inlay.internal.workflow.typed.ReplayMode;
 import dev.inlay.spring.InlayRuntimeCustomizer;
 import dev.inlay.spring.test.TestEvents;
 import dev.inlay.test.StartTimeCustomizerFactory.StartTime;
 import dev.inlay.time.TimeSource;
-import dev.inlay.workflow.internal.typed.BeanWorkflows;
-import dev.inlay.workflow.internal.typed.ReplayMode;
 import java.time.Clock;
 import java.time.ZoneOffset;
 import java.time.temporal.ChronoUnit;

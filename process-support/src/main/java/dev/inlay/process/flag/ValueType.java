@@ -1,7 +1,7 @@
 package dev.inlay.process.flag;
 
 import dev.inlay.annotation.InternalApi;
-import dev.inlay.time.Durations;
+import dev.inlay.internal.time.Durations;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;

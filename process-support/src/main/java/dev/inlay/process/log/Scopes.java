@@ -11,26 +11,29 @@ final class Scopes {
 
     /** Scopes by prefix of the logger's name. The first match applies. */
     private static final List<Map.Entry<String, String>> BY_PREFIX = List.of(
-            Map.entry("dev.inlay.api.http.", "dapr.runtime.http"),
-            Map.entry("dev.inlay.api.grpc.", "dapr.runtime.grpc.api"),
-            Map.entry("dev.inlay.peer.PeerServer", "dapr.runtime.grpc.internal"),
-            Map.entry("dev.inlay.peer.", "dapr.runtime.direct_messaging"),
-            Map.entry("dev.inlay.component.ResourceLoader", "dapr.runtime.loader.disk"),
-            Map.entry("dev.inlay.component.reload.", "dapr.runtime.hotreload"),
-            Map.entry("dev.inlay.app.AppHealth", "dapr.apphealth"),
+            Map.entry("dev.inlay.internal.endpoint.", "dapr.runtime.http"),
+Map.entry("dev.inlay.internal.network.api.http.", "dapr.runtime.http"),
+            Map.entry("dev.inlay.internal.network.api.grpc.", "dapr.runtime.grpc.api"),
+            Map.entry("dev.inlay.internal.network.peer.PeerServer", "dapr.runtime.grpc.internal"),
+            Map.entry("dev.inlay.internal.peer.", "dapr.runtime.direct_messaging"),
+Map.entry("dev.inlay.internal.network.peer.", "dapr.runtime.direct_messaging"),
+            Map.entry("dev.inlay.internal.component.ResourceLoader", "dapr.runtime.loader.disk"),
+            Map.entry("dev.inlay.internal.component.reload.", "dapr.runtime.hotreload"),
+            Map.entry("dev.inlay.internal.app.AppHealth", "dapr.apphealth"),
             Map.entry("dev.inlay.component.redis.", "dapr.contrib"),
             Map.entry("dev.inlay.component.sqlite.", "dapr.contrib"),
             Map.entry("dev.inlay.component.local.", "dapr.contrib"),
             Map.entry("dev.inlay.component.mdns.", "dapr.contrib"),
             Map.entry("dev.inlay.component.kubernetes.", "dapr.contrib"),
-            Map.entry("dev.inlay.component.", "dapr.runtime.processor"),
-            Map.entry("dev.inlay.identity.", "dapr.runtime.security"),
-            Map.entry("dev.inlay.operator.OperatorConnectionLogger", "dapr.runtime.hotreload"),
-            Map.entry("dev.inlay.resiliency.", "dapr.runtime.resiliency"),
+            Map.entry("dev.inlay.internal.component.", "dapr.runtime.processor"),
+Map.entry("dev.inlay.component.", "dapr.runtime.processor"),
+            Map.entry("dev.inlay.internal.network.identity.", "dapr.runtime.security"),
+            Map.entry("dev.inlay.internal.network.operator.OperatorConnectionLogger", "dapr.runtime.hotreload"),
+            Map.entry("dev.inlay.internal.resiliency.", "dapr.runtime.resiliency"),
             Map.entry("dev.inlay.controlplane.sentry.", "dapr.sentry"),
             Map.entry("dev.inlay.controlplane.operator.", "dapr.operator"),
             Map.entry("dev.inlay.controlplane.injector.", "dapr.injector"),
-            Map.entry("dev.inlay.telemetry.", "dapr.runtime.trace"));
+            Map.entry("dev.inlay.internal.telemetry.", "dapr.runtime.trace"));
 
     /** Libraries whose warnings are omitted: they repeat our own, report each retry, or report alpha versions. */
     private static final List<String> VERBOSE_LIBRARIES = List.of(

@@ -192,14 +192,14 @@ class LogLinesTests {
     @ParameterizedTest
     @CsvSource({
         "dev.inlay.InlayRuntime,                        dapr.runtime",
-        "dev.inlay.api.http.HttpApiServer,              dapr.runtime.http",
-        "dev.inlay.api.grpc.GrpcApiServer,              dapr.runtime.grpc.api",
-        "dev.inlay.peer.PeerServer,                     dapr.runtime.grpc.internal",
-        "dev.inlay.peer.RemoteApps,                     dapr.runtime.direct_messaging",
-        "dev.inlay.component.ComponentRegistry,         dapr.runtime.processor",
-        "dev.inlay.component.ResourceLoader,            dapr.runtime.loader.disk",
-        "dev.inlay.component.reload.HotReload,          dapr.runtime.hotreload",
-        "dev.inlay.app.AppHealth,                       dapr.apphealth",
+        "dev.inlay.internal.network.api.http.HttpApiServer,              dapr.runtime.http",
+        "dev.inlay.internal.network.api.grpc.GrpcApiServer,              dapr.runtime.grpc.api",
+        "dev.inlay.internal.network.peer.PeerServer,                     dapr.runtime.grpc.internal",
+        "dev.inlay.internal.network.peer.RemoteApps,                     dapr.runtime.direct_messaging",
+        "dev.inlay.internal.component.ComponentRegistry,         dapr.runtime.processor",
+        "dev.inlay.internal.component.ResourceLoader,            dapr.runtime.loader.disk",
+        "dev.inlay.internal.component.reload.HotReload,          dapr.runtime.hotreload",
+        "dev.inlay.internal.app.AppHealth,                       dapr.apphealth",
         "dev.inlay.component.redis.RedisStateStore,     dapr.contrib",
         "dapr.runtime.http-info,                        dapr.runtime.http-info"
     })

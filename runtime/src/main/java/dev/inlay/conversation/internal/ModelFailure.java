@@ -2,15 +2,15 @@ package dev.inlay.conversation.internal;
 
 import dev.inlay.conversation.RejectedPromptException;
 import dev.inlay.error.ConversationError;
-import dev.inlay.error.ErrorMessages;
 import dev.inlay.error.InlayException;
+import dev.inlay.internal.error.ErrorMessages;
 
 /** A model has failed, or has refused a request. Only a refusal would be the same after a retry. */
-final class ModelFailure extends InlayException {
+public final class ModelFailure extends InlayException {
 
     private static final long serialVersionUID = 1;
 
-    ModelFailure(String component, Throwable cause) {
+    public ModelFailure(String component, Throwable cause) {
         super(ConversationError.INVOKE, ConversationError.INVOKE.text(component, ErrorMessages.of(cause)), cause);
     }
 

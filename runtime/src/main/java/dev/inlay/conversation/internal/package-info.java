@@ -1,4 +1,4 @@
-/** The implementation of the conversation building block. Not part of the API. */
+/** An exception whose class name the histories of workflows store. */
 @NullMarked
 package dev.inlay.conversation.internal;
 

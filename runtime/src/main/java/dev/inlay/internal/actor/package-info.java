@@ -1,4 +1,4 @@
-/** What the runtime and the control plane both know about actors. No API. */
+/** Routes the calls of actors, gives each actor one turn at a time, and saves its state. */
 @NullMarked
 package dev.inlay.internal.actor;
 

@@ -1,4 +1,4 @@
-/** Reads the class files of an application. No API. */
+/** Reads the class files of an application. */
 @NullMarked
 package dev.inlay.internal.bytecode;
 

@@ -1,7 +1,7 @@
 package dev.inlay.internal.call;
 
-import dev.inlay.time.internal.CallerContext;
-import dev.inlay.time.internal.InterruptibleCall;
+import dev.inlay.internal.time.CallerContext;
+import dev.inlay.internal.time.InterruptibleCall;
 import java.util.Map;
 import java.util.concurrent.Callable;
 import java.util.concurrent.TimeUnit;

@@ -1,7 +1,7 @@
 package dev.inlay.internal.call;
 
+import dev.inlay.internal.time.Handoff;
 import dev.inlay.time.TimeSource;
-import dev.inlay.time.internal.Handoff;
 import java.time.Duration;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.atomic.AtomicBoolean;

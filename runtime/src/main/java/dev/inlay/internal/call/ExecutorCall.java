@@ -1,8 +1,8 @@
 package dev.inlay.internal.call;
 
 import dev.inlay.internal.delivery.Backoff;
+import dev.inlay.internal.time.InterruptibleCall;
 import dev.inlay.time.TimeSource;
-import dev.inlay.time.internal.InterruptibleCall;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.Callable;

@@ -1,6 +1,6 @@
 package dev.inlay.internal.call;
 
-import dev.inlay.time.internal.CallerContext;
+import dev.inlay.internal.time.CallerContext;
 import io.micrometer.context.ContextRegistry;
 import io.micrometer.tracing.Tracer;
 import java.util.HashMap;

@@ -1,8 +1,8 @@
 package dev.inlay.internal.call;
 
-import dev.inlay.time.internal.ApplicationCode;
-import dev.inlay.time.internal.CallerContext;
-import dev.inlay.time.internal.FatalErrorException;
+import dev.inlay.internal.time.ApplicationCode;
+import dev.inlay.internal.time.CallerContext;
+import dev.inlay.internal.time.FatalErrorException;
 import java.time.Duration;
 import java.util.Objects;
 import java.util.concurrent.Callable;

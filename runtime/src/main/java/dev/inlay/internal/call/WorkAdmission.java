@@ -1,7 +1,7 @@
 package dev.inlay.internal.call;
 
+import dev.inlay.internal.time.Handoff;
 import dev.inlay.time.TimeSource;
-import dev.inlay.time.internal.Handoff;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;

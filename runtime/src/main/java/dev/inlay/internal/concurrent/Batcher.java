@@ -1,7 +1,7 @@
 package dev.inlay.internal.concurrent;
 
-import dev.inlay.time.internal.DetachedScheduler;
-import dev.inlay.time.internal.Handoff;
+import dev.inlay.internal.time.DetachedScheduler;
+import dev.inlay.internal.time.Handoff;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;

@@ -1,6 +1,6 @@
 package dev.inlay.internal.concurrent;
 
-import dev.inlay.time.internal.ApplicationCode;
+import dev.inlay.internal.time.ApplicationCode;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;

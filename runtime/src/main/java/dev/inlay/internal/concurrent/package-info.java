@@ -1,4 +1,4 @@
-/** Batched writes and concurrency limits, for building blocks, components and the control plane. No API. */
+/** Batched writes and concurrency limits, for building blocks, components and the control plane. */
 @NullMarked
 package dev.inlay.internal.concurrent;
 

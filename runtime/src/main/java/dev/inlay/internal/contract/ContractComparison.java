@@ -112,7 +112,7 @@ public final class ContractComparison {
     }
 
     private static List<Difference> differences(ContractEntry writer, ContractEntry reader) {
-        return Stream.of(Slot.NAMED_ARGUMENTS, Slot.VALUE)
+        return Stream.of(ContractSlot.NAMED_ARGUMENTS, ContractSlot.VALUE)
                 .flatMap(slot -> slot.compare(writer, reader).stream())
                 .toList();
     }

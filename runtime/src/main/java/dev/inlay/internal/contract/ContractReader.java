@@ -92,7 +92,7 @@ public final class ContractReader {
 
     /** Whether {@link #arguments} would succeed. Lists no wait, for a caller that has other code to try. */
     public Mono<Boolean> understands(String stamp, List<byte[]> stored) {
-        Slot slot = Slot.NAMED_ARGUMENTS;
+        ContractSlot slot = ContractSlot.NAMED_ARGUMENTS;
         return whenKnown(
                 stamp, () -> reasonToWait(readings().of(slot, stamp), slot, stored, declaration.parameters()) == null);
     }
@@ -122,7 +122,7 @@ public final class ContractReader {
         if (stamp().equals(stamp)) {
             return byPosition(stored);
         }
-        Slot slot = stamp == null ? Slot.POSITIONAL_ARGUMENTS : Slot.NAMED_ARGUMENTS;
+        ContractSlot slot = stamp == null ? ContractSlot.POSITIONAL_ARGUMENTS : ContractSlot.NAMED_ARGUMENTS;
         List<VersionReading> candidates = readings().of(slot, stamp);
         check(candidates, slot, stored, declaration.parameters());
         return stamp == null ? byPosition(stored) : candidates.get(0).bind(stored);
@@ -136,9 +136,9 @@ public final class ContractReader {
     public void checkValueNow(@Nullable String stamp, byte[] json) {
         Type type = declaration.value();
         if (type != null && json.length > 0 && !stamp().equals(stamp)) {
-            List<VersionReading> candidates = readings().of(Slot.VALUE, stamp);
+            List<VersionReading> candidates = readings().of(ContractSlot.VALUE, stamp);
             if (!candidates.isEmpty()) {
-                check(candidates, Slot.VALUE, List.of(json), List.of(type));
+                check(candidates, ContractSlot.VALUE, List.of(json), List.of(type));
             }
         }
     }
@@ -147,24 +147,24 @@ public final class ContractReader {
     public boolean readsAllValues() {
         return declaration.value() == null
                 || (contracts.loading(null) == null
-                        && readings().of(Slot.VALUE, null).isEmpty());
+                        && readings().of(ContractSlot.VALUE, null).isEmpty());
     }
 
     /** As {@link #checkValueNow} without a stamp, but fields that a newer version has added are no reason to wait. */
     public void checkKnownFieldsNow(byte[] json) {
         Type type = declaration.value();
         if (type != null && json.length > 0) {
-            List<VersionReading> candidates = readings().of(Slot.VALUE, null).stream()
+            List<VersionReading> candidates = readings().of(ContractSlot.VALUE, null).stream()
                     .map(VersionReading::ofKnownFields)
                     .toList();
-            check(candidates, Slot.VALUE, List.of(json), List.of(type));
+            check(candidates, ContractSlot.VALUE, List.of(json), List.of(type));
         }
     }
 
     /** As {@link #checkKnownFieldsNow}, for a value that the caller will write again. Returns null if it has no newer fields. */
     public @Nullable NewerFields checkKeepingNewerFieldsNow(byte[] json) {
         Type type = declaration.value();
-        List<VersionReading> candidates = readings().of(Slot.VALUE, null);
+        List<VersionReading> candidates = readings().of(ContractSlot.VALUE, null);
         if (type == null || candidates.isEmpty()) {
             return null;
         }
@@ -209,7 +209,7 @@ public final class ContractReader {
         return current;
     }
 
-    private void check(List<VersionReading> candidates, Slot slot, List<byte[]> stored, List<Type> types) {
+    private void check(List<VersionReading> candidates, ContractSlot slot, List<byte[]> stored, List<Type> types) {
         NotUnderstoodException found = reasonToWait(candidates, slot, stored, types);
         if (found != null) {
             contracts.reports().waits(entry(), found);
@@ -219,7 +219,7 @@ public final class ContractReader {
 
     /** Of several, one for which a drop is not the only harm. */
     private @Nullable NotUnderstoodException reasonToWait(
-            List<VersionReading> candidates, Slot slot, List<byte[]> stored, List<Type> types) {
+            List<VersionReading> candidates, ContractSlot slot, List<byte[]> stored, List<Type> types) {
         NotUnderstoodException found = null;
         for (VersionReading reading : candidates) {
             Misfit misfit = reading.check(stored, values -> roundTrip(values, types));
@@ -248,7 +248,7 @@ public final class ContractReader {
     }
 
     /** Null if the value is read in spite of the misfit. */
-    private @Nullable NotUnderstoodException judge(VersionReading reading, Slot slot, Misfit misfit) {
+    private @Nullable NotUnderstoodException judge(VersionReading reading, ContractSlot slot, Misfit misfit) {
         WorkKind kind = declaration.kind();
         Difference difference = misfit.difference();
         boolean hasPeer = hasPeerFor(reading.writer(), slot);
@@ -279,7 +279,7 @@ public final class ContractReader {
         };
     }
 
-    private boolean hasPeerFor(ContractEntry writer, Slot slot) {
+    private boolean hasPeerFor(ContractEntry writer, ContractSlot slot) {
         List<ContractEntry> versions = Objects.requireNonNull(readings).versions();
         return versions.stream()
                 .filter(version -> !version.fingerprint().equals(entry().fingerprint()) && contracts.isRunning(version))

@@ -1,6 +1,6 @@
 package dev.inlay.internal.contract;
 
-import dev.inlay.codec.JsonText;
+import dev.inlay.internal.json.JsonText;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayDeque;
 import java.util.ArrayList;

@@ -2,7 +2,7 @@ package dev.inlay.internal.contract;
 
 import com.fasterxml.jackson.core.JsonParser;
 import com.fasterxml.jackson.core.JsonToken;
-import dev.inlay.codec.internal.SealedTypes;
+import dev.inlay.internal.json.SealedTypes;
 import java.io.IOException;
 import java.math.BigDecimal;
 import java.util.ArrayList;

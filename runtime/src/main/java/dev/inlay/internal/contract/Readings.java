@@ -13,7 +13,7 @@ final class Readings {
     /** Stamps come from the store, so there may be any number. */
     private static final int MAX_CACHED = 256;
 
-    private record Source(Slot slot, @Nullable String stamp) {}
+    private record Source(ContractSlot slot, @Nullable String stamp) {}
 
     private final ContractHistory history;
     private final ContractEntry own;
@@ -37,7 +37,7 @@ final class Readings {
     }
 
     /** For a stamp, that of its writer. Otherwise those of all versions that may have written something harmful, the newest first. */
-    List<VersionReading> of(Slot slot, @Nullable String stamp) {
+    List<VersionReading> of(ContractSlot slot, @Nullable String stamp) {
         Source source = new Source(slot, stamp);
         List<VersionReading> known = cache.get(source);
         if (known == null) {
@@ -49,7 +49,7 @@ final class Readings {
         return known;
     }
 
-    private List<VersionReading> ofAll(Slot slot) {
+    private List<VersionReading> ofAll(ContractSlot slot) {
         List<Difference> addedBefore = versions.subList(0, ownIndex).stream()
                 .flatMap(earlier -> slot.compare(earlier, own).stream())
                 .filter(difference -> difference.type() == Difference.Type.ADDED)
@@ -64,7 +64,7 @@ final class Readings {
         return List.copyOf(unsafe);
     }
 
-    private VersionReading ofStamp(Slot slot, String stamp) {
+    private VersionReading ofStamp(ContractSlot slot, String stamp) {
         String fingerprint = Stamp.fingerprintOf(stamp);
         int index = indexOf(fingerprint);
         if (index >= 0) {
@@ -80,7 +80,7 @@ final class Readings {
         return new VersionReading(List.of(writer, own), slot, true, slot.compare(writer, own));
     }
 
-    private VersionReading ofVersion(Slot slot, int index, List<Difference> usual) {
+    private VersionReading ofVersion(ContractSlot slot, int index, List<Difference> usual) {
         List<ContractEntry> steps =
                 new ArrayList<>(versions.subList(Math.min(index, ownIndex), Math.max(index, ownIndex) + 1));
         if (index > ownIndex) {

@@ -1,9 +1,9 @@
 package dev.inlay.internal.contract;
 
-import dev.inlay.error.ErrorMessages;
+import dev.inlay.internal.error.ErrorMessages;
 import dev.inlay.internal.format.NewerFormatException;
+import dev.inlay.internal.time.Handoff;
 import dev.inlay.time.TimeSource;
-import dev.inlay.time.internal.Handoff;
 import java.time.Duration;
 import java.util.List;
 import java.util.Set;

@@ -3,7 +3,7 @@ package dev.inlay.internal.contract;
 import dev.inlay.codec.CodecException;
 import dev.inlay.codec.JsonCodec;
 import dev.inlay.codec.TypedValue;
-import dev.inlay.codec.internal.CheckedCodec;
+import dev.inlay.internal.json.CheckedCodec;
 import java.lang.reflect.ParameterizedType;
 import java.lang.reflect.Type;
 import java.util.Collections;
@@ -105,7 +105,7 @@ public final class StateValues {
                         again == null ? List.of() : Collections.singletonList(StoredJson.parse(again)));
         ContractEntry own = reader.entry();
         ContractEntry writer = new ContractEntry(own.kind(), own.name(), List.of(), Shape.Fields.NONE, written);
-        VersionReading reading = new VersionReading(List.of(writer, own), Slot.VALUE, true, List.of());
+        VersionReading reading = new VersionReading(List.of(writer, own), ContractSlot.VALUE, true, List.of());
         VersionReading.Misfit misfit = reading.ofKnownFields()
                 .check(List.of(json), _ -> again == null ? unwritten(json, reader.type()) : List.of(again));
         if (misfit != null) {

@@ -7,7 +7,7 @@ import com.fasterxml.jackson.core.JsonToken;
 import com.fasterxml.jackson.core.StreamReadConstraints;
 import com.fasterxml.jackson.core.StreamReadFeature;
 import dev.inlay.codec.CodecException;
-import dev.inlay.codec.internal.NeutralJson;
+import dev.inlay.internal.json.NeutralJson;
 import java.io.IOException;
 import java.math.BigDecimal;
 import java.util.ArrayList;

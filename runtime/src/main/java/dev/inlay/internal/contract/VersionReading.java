@@ -39,7 +39,7 @@ final class VersionReading {
 
     private final ContractEntry writer;
     private final ContractEntry reader;
-    private final Slot slot;
+    private final ContractSlot slot;
     private final boolean isNewer;
     private final Shape written;
     private final List<Difference> differences;
@@ -48,7 +48,7 @@ final class VersionReading {
      * @param steps the versions from the writer to the reader, including both
      * @param usual the fields that earlier versions lack, too, so that their absence says nothing about the writer
      */
-    VersionReading(List<ContractEntry> steps, Slot slot, boolean isNewer, List<Difference> usual) {
+    VersionReading(List<ContractEntry> steps, ContractSlot slot, boolean isNewer, List<Difference> usual) {
         this.writer = steps.get(0);
         this.reader = steps.get(steps.size() - 1);
         this.slot = slot;
@@ -85,7 +85,7 @@ final class VersionReading {
     }
 
     /** If one deployment has only removed the field, those that were added by others are not its successors. */
-    private static Difference unlessRemovedAlone(Difference renamed, List<ContractEntry> steps, Slot slot) {
+    private static Difference unlessRemovedAlone(Difference renamed, List<ContractEntry> steps, ContractSlot slot) {
         for (int i = 1; i < steps.size() && steps.size() > 2; i++) {
             for (Difference step : slot.compare(steps.get(i - 1), steps.get(i))) {
                 if (step.isAt(renamed) && (step.type() == Type.REMOVED || step.type() == Type.REJECTED)) {
@@ -111,7 +111,7 @@ final class VersionReading {
 
     /** The stored values in the order of the reader's parameters. */
     List<byte[]> bind(List<byte[]> stored) {
-        if (slot == Slot.VALUE) {
+        if (slot == ContractSlot.VALUE) {
             return stored;
         }
         List<String> names = ((Shape.Fields) written).names();

@@ -1,12 +1,12 @@
 package dev.inlay.internal.deadletter;
 
 import dev.inlay.codec.JsonCodec;
+import dev.inlay.internal.schedule.JobData;
+import dev.inlay.internal.schedule.JobKey;
+import dev.inlay.internal.schedule.JobScheduler;
+import dev.inlay.internal.schedule.JobSpec;
+import dev.inlay.internal.schedule.JobTarget;
 import dev.inlay.scheduler.FailurePolicy;
-import dev.inlay.scheduler.Job;
-import dev.inlay.scheduler.JobData;
-import dev.inlay.scheduler.JobKey;
-import dev.inlay.scheduler.JobScheduler;
-import dev.inlay.scheduler.JobTarget;
 import java.time.Duration;
 import java.util.Map;
 import java.util.Objects;
@@ -48,7 +48,7 @@ public final class KeptEvents {
         /** Completes when the scheduler has the event. */
         public Mono<Void> keepIn(JobScheduler scheduler) {
             return Mono.defer(() -> scheduler.schedule(
-                    new Job(
+                    new JobSpec(
                             new JobKey(JobTarget.APPLICATION, PREFIX + UUID.randomUUID()),
                             null,
                             "0s",

@@ -376,10 +376,10 @@ public final class DeliveryEngine<E> {
         }
     }
 
-    private final class Attempt extends Task implements Slot {
+    private final class Attempt extends Task implements DeliverySlot {
 
         private final Entry<E> entry;
-        private final Context withSlot = context.put(Slot.class, this);
+        private final Context withSlot = context.put(DeliverySlot.class, this);
         private @Nullable AfterFailure afterFailure;
         private boolean isHandedBack;
 

@@ -1,6 +1,6 @@
 package dev.inlay.internal.event;
 
-import dev.inlay.message.HopByHopHeaders;
+import dev.inlay.internal.message.HopByHopHeaders;
 import java.util.List;
 import java.util.Locale;
 import java.util.Set;

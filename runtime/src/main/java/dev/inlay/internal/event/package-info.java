@@ -1,4 +1,4 @@
-/** How the data and the attributes of events are written in messages. No API. */
+/** How the data and the attributes of events are written in messages. */
 @NullMarked
 package dev.inlay.internal.event;
 

@@ -1,4 +1,4 @@
-/** Failures of brokers that say whether they are retryable, the wording of errors for applications, and stored stack traces. No API. */
+/** Failures of brokers that say whether they are retryable, the wording of errors for applications, and stored stack traces. */
 @NullMarked
 package dev.inlay.internal.failure;
 

@@ -1,4 +1,4 @@
-/** The versions of stored formats. No API. */
+/** The versions of stored formats. */
 @NullMarked
 package dev.inlay.internal.format;
 

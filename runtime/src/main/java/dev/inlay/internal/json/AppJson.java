@@ -2,7 +2,6 @@ package dev.inlay.internal.json;
 
 import dev.inlay.codec.CodecException;
 import dev.inlay.codec.JsonCodec;
-import dev.inlay.codec.JsonText;
 import java.lang.reflect.Type;
 import java.nio.charset.StandardCharsets;
 import java.util.Map;

@@ -1,4 +1,4 @@
-/** Reads the JSON that applications send. Not API. */
+/** The codecs for values, and what both generations of Jackson share. */
 @NullMarked
 package dev.inlay.internal.json;
 

@@ -1,6 +1,6 @@
 package dev.inlay.internal.kotlin;
 
-import dev.inlay.time.internal.CallerContext;
+import dev.inlay.internal.time.CallerContext;
 import java.util.Arrays;
 import kotlin.Unit;
 import kotlin.coroutines.AbstractCoroutineContextElement;

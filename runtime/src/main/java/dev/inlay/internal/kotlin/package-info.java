@@ -1,4 +1,4 @@
-/** Calls of Kotlin's suspending functions and flows, whose libraries are optional. No API. */
+/** Calls of Kotlin's suspending functions and flows, whose libraries are optional. */
 @NullMarked
 package dev.inlay.internal.kotlin;
 

@@ -1,4 +1,4 @@
-/** Limits the memory of the requests that a process serves. No API. */
+/** Limits the memory of the requests that a process serves. */
 @NullMarked
 package dev.inlay.internal.memory;
 

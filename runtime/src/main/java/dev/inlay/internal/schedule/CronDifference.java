@@ -1,7 +1,5 @@
 package dev.inlay.internal.schedule;
 
-import dev.inlay.scheduler.TriggerTimes;
-import dev.inlay.scheduler.internal.ScheduleSyntax;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.LocalDate;

@@ -35,8 +35,8 @@ public final class DeclineTimeout {
      *
      * @param job identifies the job
      */
-    public Outcome apply(Object job, Progress progress, Outcome outcome, Instant now) {
-        if (outcome.kind() != Outcome.Kind.DECLINED || waitsForCode(outcome)) {
+    public TriggerOutcome apply(Object job, Progress progress, TriggerOutcome outcome, Instant now) {
+        if (outcome.kind() != TriggerOutcome.Kind.DECLINED || waitsForCode(outcome)) {
             return outcome;
         }
         forgetBefore(now.minus(FORGET_AFTER));
@@ -45,11 +45,11 @@ public final class DeclineTimeout {
             firstDeclines.putIfAbsent(dueTime, now);
         }
         Instant since = firstDeclines.getOrDefault(dueTime, progress.due());
-        return since.isAfter(now.minus(MAX_WAIT)) ? outcome : Outcome.failed(outcome.reason());
+        return since.isAfter(now.minus(MAX_WAIT)) ? outcome : TriggerOutcome.failed(outcome.reason());
     }
 
-    static boolean waitsForCode(Outcome outcome) {
-        return outcome.kind() == Outcome.Kind.DECLINED && outcome.reason().contains(WAITS_FOR_CODE);
+    static boolean waitsForCode(TriggerOutcome outcome) {
+        return outcome.kind() == TriggerOutcome.Kind.DECLINED && outcome.reason().contains(WAITS_FOR_CODE);
     }
 
     private void forgetBefore(Instant limit) {

@@ -1,6 +1,6 @@
 package dev.inlay.internal.schedule;
 
-/** The application has answered a job with status 404, and may or may not have its handler; see {@link Outcome.Kind#NOT_FOUND}. */
+/** The application has answered a job with status 404, and may or may not have its handler; see {@link TriggerOutcome.Kind#NOT_FOUND}. */
 public final class JobNotFoundException extends RuntimeException {
 
     private static final long serialVersionUID = 1;

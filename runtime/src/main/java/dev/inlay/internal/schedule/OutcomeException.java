@@ -5,14 +5,14 @@ public final class OutcomeException extends RuntimeException {
 
     private static final long serialVersionUID = 1;
 
-    private final transient Outcome outcome;
+    private final transient TriggerOutcome outcome;
 
-    public OutcomeException(Outcome outcome) {
+    public OutcomeException(TriggerOutcome outcome) {
         super(outcome.reason(), null, false, false);
         this.outcome = outcome;
     }
 
-    Outcome outcome() {
+    TriggerOutcome outcome() {
         return outcome;
     }
 }

@@ -30,8 +30,8 @@ public final class Throttle {
     }
 
     /** A trigger has ended. */
-    public void ended(Outcome outcome, Instant now) {
-        limitedUntil = outcome.kind() == Outcome.Kind.UNDELIVERED ? now.plus(MEMORY) : Instant.MIN;
+    public void ended(TriggerOutcome outcome, Instant now) {
+        limitedUntil = outcome.kind() == TriggerOutcome.Kind.UNDELIVERED ? now.plus(MEMORY) : Instant.MIN;
     }
 
     /** Whether a trigger may start now. */

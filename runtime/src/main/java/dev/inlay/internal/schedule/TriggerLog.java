@@ -1,8 +1,6 @@
 package dev.inlay.internal.schedule;
 
 import dev.inlay.internal.concurrent.RateLimit;
-import dev.inlay.scheduler.JobKey;
-import dev.inlay.scheduler.JobTarget;
 import dev.inlay.time.TimeSource;
 import java.time.Duration;
 import java.util.concurrent.TimeUnit;
@@ -47,14 +45,14 @@ public final class TriggerLog {
     }
 
     /** Warns once a minute, because an outage or a deployment concerns many triggers. */
-    public void undelivered(JobKey key, Outcome outcome) {
-        if (outcome.kind() == Outcome.Kind.RETURNED
-                || outcome.equals(Outcome.DECLARED_ELSEWHERE)
+    public void undelivered(JobKey key, TriggerOutcome outcome) {
+        if (outcome.kind() == TriggerOutcome.Kind.RETURNED
+                || outcome.equals(TriggerOutcome.DECLARED_ELSEWHERE)
                 || !warnings.tryAcquire()) {
             LOG.debug("{} waits: {}", nameOf(key), outcome.reason());
         } else if (DeclineTimeout.waitsForCode(outcome)) {
             LOG.warn("{} uses up no attempts while {}", nameOf(key), outcome.reason());
-        } else if (outcome.kind() == Outcome.Kind.DECLINED) {
+        } else if (outcome.kind() == TriggerOutcome.Kind.DECLINED) {
             LOG.warn(
                     "{} waits for an instance that has its handler, for up to {} minutes: {}",
                     nameOf(key),
@@ -69,7 +67,7 @@ public final class TriggerLog {
     }
 
     /** @param job see {@link #nameOf} */
-    public static void usedUp(String job, Outcome outcome, boolean isKept) {
+    public static void usedUp(String job, TriggerOutcome outcome, boolean isKept) {
         usedUp(
                 job,
                 outcome,
@@ -79,14 +77,14 @@ public final class TriggerLog {
     }
 
     /** For an instance that does not learn what its scheduler does with the result. */
-    public static void usedUp(String job, Outcome outcome) {
+    public static void usedUp(String job, TriggerOutcome outcome) {
         usedUp(
                 job,
                 outcome,
                 "Unless the job was deleted or scheduled anew meanwhile, the scheduler keeps the trigger for a retry in the dashboard or with inlay jobs");
     }
 
-    private static void usedUp(String job, Outcome outcome, String consequence) {
+    private static void usedUp(String job, TriggerOutcome outcome, String consequence) {
         LOG.error(
                 "{} has failed in its last attempt. {} (see docs/jobs.md#failed-triggers). The reason: {}",
                 job,

@@ -1,9 +1,7 @@
 package dev.inlay.internal.schedule;
 
-import dev.inlay.error.ErrorMessages;
+import dev.inlay.internal.error.ErrorMessages;
 import dev.inlay.scheduler.FailurePolicy;
-import dev.inlay.scheduler.Job;
-import dev.inlay.scheduler.TriggerTimes;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.ZoneId;
@@ -49,7 +47,7 @@ public final class TriggerRule {
      *
      * @throws IllegalArgumentException if its schedule or another time is invalid
      */
-    public @Nullable NextAttempt first(Job job, Instant now) {
+    public @Nullable NextAttempt first(JobSpec job, Instant now) {
         Instant first = times(job, job.dueTime(), now).first();
         return first == null ? null : new NextAttempt(new Progress(now, first, 0, 0), first);
     }
@@ -61,24 +59,24 @@ public final class TriggerRule {
      * @param began when its delivery began
      * @param now when it ended
      */
-    public Step after(Job job, Progress progress, Outcome outcome, Instant began, Instant now) {
-        if (outcome.kind() == Outcome.Kind.RETURNED) {
+    public Step after(JobSpec job, Progress progress, TriggerOutcome outcome, Instant began, Instant now) {
+        if (outcome.kind() == TriggerOutcome.Kind.RETURNED) {
             // It keeps its place in the order.
             return new Step(new NextAttempt(progress, progress.due()), false, null);
         }
         if (!outcome.isAttempt()) {
             Duration late =
                     Duration.ofSeconds(now.getEpochSecond() - progress.due().getEpochSecond());
-            Duration max = outcome.kind() == Outcome.Kind.DECLINED ? MAX_REDELIVERY_AFTER_DECLINE : MAX_REDELIVERY;
+            Duration max = outcome.kind() == TriggerOutcome.Kind.DECLINED ? MAX_REDELIVERY_AFTER_DECLINE : MAX_REDELIVERY;
             Duration delay = within(late.dividedBy(4), MIN_REDELIVERY, max);
             return new Step(new NextAttempt(progress, now.plus(delay)), false, null);
         }
-        boolean hasFailed = outcome.kind() == Outcome.Kind.FAILED;
+        boolean hasFailed = outcome.kind() == TriggerOutcome.Kind.FAILED;
         Duration interval = hasFailed ? retryInterval(job, progress, outcome.retry()) : null;
         if (interval != null) {
             return new Step(new NextAttempt(progress.failed(), now.plus(interval)), false, null);
         }
-        boolean isKept = hasFailed || outcome.kind() == Outcome.Kind.NOT_FOUND;
+        boolean isKept = hasFailed || outcome.kind() == TriggerOutcome.Kind.NOT_FOUND;
         try {
             Instant next = nextDue(job, progress, began, now);
             return new Step(next == null ? null : new NextAttempt(progress.done(next), next), isKept, null);
@@ -89,12 +87,12 @@ public final class TriggerRule {
     }
 
     /** Whether the failure policy allows no retry after the next attempt. */
-    public static boolean isLastAttempt(Job job, Progress progress) {
+    public static boolean isLastAttempt(JobSpec job, Progress progress) {
         return retryInterval(job, progress) == null;
     }
 
     private static @Nullable Duration retryInterval(
-            Job job, Progress progress, Outcome.@Nullable RetryDecision decision) {
+            JobSpec job, Progress progress, TriggerOutcome.@Nullable RetryDecision decision) {
         if (decision == null) {
             return retryInterval(job, progress);
         }
@@ -102,7 +100,7 @@ public final class TriggerRule {
         return delay == null ? null : within(delay, Duration.ZERO, MAX_RETRY_INTERVAL);
     }
 
-    private static @Nullable Duration retryInterval(Job job, Progress progress) {
+    private static @Nullable Duration retryInterval(JobSpec job, Progress progress) {
         FailurePolicy policy = Objects.requireNonNullElse(job.failurePolicy(), FailurePolicy.DEFAULT);
         if (!(policy instanceof FailurePolicy.Constant constant)) {
             return null;
@@ -121,7 +119,7 @@ public final class TriggerRule {
         return value.compareTo(max) > 0 ? max : value;
     }
 
-    private @Nullable Instant nextDue(Job job, Progress progress, Instant began, Instant ended) {
+    private @Nullable Instant nextDue(JobSpec job, Progress progress, Instant began, Instant ended) {
         if (job.schedule() == null || job.schedule().isEmpty()) {
             return null;
         }
@@ -131,7 +129,7 @@ public final class TriggerRule {
                 .nextAfterRun(progress.due(), progress.triggered() + 1, began, ended);
     }
 
-    private TriggerTimes times(Job job, @Nullable String dueTime, Instant created) {
+    private TriggerTimes times(JobSpec job, @Nullable String dueTime, Instant created) {
         return TriggerTimes.of(job.schedule(), dueTime, job.ttl(), job.repeats(), created, zone);
     }
 }

@@ -1,8 +1,8 @@
 package dev.inlay.internal.schedule;
 
-import dev.inlay.error.ErrorMessages;
 import dev.inlay.internal.contract.NotUnderstoodException;
 import dev.inlay.internal.encryption.UndecryptableException;
+import dev.inlay.internal.error.ErrorMessages;
 
 /** A trigger has certainly not reached the application, so it does not count as an attempt. */
 public final class UndeliveredException extends RuntimeException {
@@ -23,7 +23,7 @@ public final class UndeliveredException extends RuntimeException {
         super(message, null, false, false);
     }
 
-    /** The instance has no handler for the trigger; see {@link Outcome.Kind#DECLINED}. */
+    /** The instance has no handler for the trigger; see {@link TriggerOutcome.Kind#DECLINED}. */
     public static UndeliveredException declined(String reason) {
         return new UndeliveredException(reason + DECLINED);
     }
@@ -38,11 +38,11 @@ public final class UndeliveredException extends RuntimeException {
         return declined(DeclineTimeout.WAITS_FOR_CODE + cause.getMessage());
     }
 
-    Outcome outcome() {
+    TriggerOutcome outcome() {
         String message = ErrorMessages.of(this);
         return message.endsWith(DECLINED)
-                ? Outcome.declined(message.substring(0, message.length() - DECLINED.length()))
-                : Outcome.undelivered(message);
+                ? TriggerOutcome.declined(message.substring(0, message.length() - DECLINED.length()))
+                : TriggerOutcome.undelivered(message);
     }
 
     /** Whether an error is this exception, or the report of another instance about one. */

@@ -1,4 +1,4 @@
-/** When jobs are triggered, and what follows each outcome. No API. */
+/** Jobs and reminders as each scheduler gets them, and the calculation of their due times. */
 @NullMarked
 package dev.inlay.internal.schedule;
 

@@ -4,10 +4,10 @@ import dev.inlay.internal.concurrent.Alarm;
 import dev.inlay.internal.concurrent.BoundedQueue;
 import dev.inlay.internal.concurrent.QueueLimit;
 import dev.inlay.internal.sql.Connector.Fault;
-import dev.inlay.time.Durations;
+import dev.inlay.internal.time.DetachedThreads;
+import dev.inlay.internal.time.Durations;
+import dev.inlay.internal.time.ElasticScheduler;
 import dev.inlay.time.TimeSource;
-import dev.inlay.time.internal.DetachedThreads;
-import dev.inlay.time.internal.ElasticScheduler;
 import java.sql.SQLException;
 import java.sql.SQLTimeoutException;
 import java.time.Duration;
@@ -53,12 +53,12 @@ public final class ConnectionPool {
     private final Disposable.Swap idleEviction = Disposables.swap();
 
     // Guarded by this.
-    private final BoundedQueue<Call<?>> queue;
+    private final BoundedQueue<PooledCall<?>> queue;
     /** Calls for which no connection could be opened. They precede the queue. */
-    private final Deque<Call<?>> deferred = new ArrayDeque<>();
+    private final Deque<PooledCall<?>> deferred = new ArrayDeque<>();
 
     /** The calls that have a connection, or for which one is being opened. */
-    private final List<Call<?>> active = new ArrayList<>();
+    private final List<PooledCall<?>> active = new ArrayList<>();
 
     private int workers;
 
@@ -96,7 +96,7 @@ public final class ConnectionPool {
         return time;
     }
 
-    void submit(Call<?> call) {
+    void submit(PooledCall<?> call) {
         RejectedExecutionException rejection;
         boolean needsWorker;
         synchronized (this) {
@@ -117,24 +117,24 @@ public final class ConnectionPool {
     }
 
     /** Work that is running continues: closing its connection would not stop the server. */
-    void cancel(Call<?> call) {
+    void cancel(PooledCall<?> call) {
         if (call.end() && !call.hasBegun()) {
             dequeue(call);
         }
     }
 
-    private synchronized void dequeue(Call<?> call) {
+    private synchronized void dequeue(PooledCall<?> call) {
         queue.remove(call);
     }
 
     private void expireOverdue() {
-        List<Call<?>> calls;
+        List<PooledCall<?>> calls;
         synchronized (this) {
             calls = Stream.concat(Stream.concat(active.stream(), deferred.stream()), queue.stream())
                     .toList();
         }
         long now = time.nanoTime();
-        for (Call<?> call : calls) {
+        for (PooledCall<?> call : calls) {
             long remaining = call.remaining(now);
             if (remaining > 0) {
                 timeouts.checkIn(remaining);
@@ -145,7 +145,7 @@ public final class ConnectionPool {
     }
 
     /** Only once for each call: its abort holds its lock, and MariaDB's driver first connects to the server, which may be silent. */
-    private void expire(Call<?> call) {
+    private void expire(PooledCall<?> call) {
         call.isExpired = true;
         boolean isAwaited = call.end();
         boolean hasBegun = call.hasBegun();
@@ -170,15 +170,15 @@ public final class ConnectionPool {
     }
 
     private void work() {
-        for (Call<?> call = next(); call != null; call = next()) {
+        for (PooledCall<?> call = next(); call != null; call = next()) {
             execute(call);
         }
         scheduleIdleEviction();
     }
 
     /** Null ends the worker. */
-    private synchronized @Nullable Call<?> next() {
-        Call<?> call = workers > currentSize() ? null : deferred.isEmpty() ? queue.poll() : deferred.poll();
+    private synchronized @Nullable PooledCall<?> next() {
+        PooledCall<?> call = workers > currentSize() ? null : deferred.isEmpty() ? queue.poll() : deferred.poll();
         if (call == null) {
             workers--;
         } else {
@@ -187,7 +187,7 @@ public final class ConnectionPool {
         return call;
     }
 
-    private <T> void execute(Call<T> call) {
+    private <T> void execute(PooledCall<T> call) {
         boolean isDeferred = false;
         try {
             for (int attempt = 1; !call.isOver(); attempt++) {
@@ -228,7 +228,7 @@ public final class ConnectionPool {
     }
 
     /** Leaves the call to the other connections; false if there are none. */
-    private synchronized boolean defer(Call<?> call) {
+    private synchronized boolean defer(PooledCall<?> call) {
         active.remove(call);
         int others = active.size() + idle.size();
         if (others > 0) {
@@ -240,7 +240,7 @@ public final class ConnectionPool {
     }
 
     /** Answers the call, unless it is to be repeated. The connection is released first, so that the caller's next call finds it. */
-    private <T> void attempt(Call<T> call, int attempt, Session session, int generation) {
+    private <T> void attempt(PooledCall<T> call, int attempt, Session session, int generation) {
         T result;
         try {
             result = call.run(session);
@@ -267,11 +267,11 @@ public final class ConnectionPool {
         call.succeed(result);
     }
 
-    private static int maxAttempts(Fault fault, Call.Kind kind) {
+    private static int maxAttempts(Fault fault, PooledCall.Kind kind) {
         return switch (fault) {
             case DEADLOCK -> MAX_DEADLOCK_ATTEMPTS;
             case READ_ONLY -> MAX_FAILOVER_ATTEMPTS;
-            case DISCONNECTED -> kind == Call.Kind.READ ? 2 : 1;
+            case DISCONNECTED -> kind == PooledCall.Kind.READ ? 2 : 1;
             case OTHER -> 1;
         };
     }
@@ -296,7 +296,7 @@ public final class ConnectionPool {
 
     /** Breaks the connections on which work is running, for a caller who cannot wait for the timeout of a silent one. */
     public void abortRunning() {
-        List<Call<?>> running;
+        List<PooledCall<?>> running;
         synchronized (this) {
             running = List.copyOf(active);
         }

@@ -1,7 +1,7 @@
 package dev.inlay.internal.sql;
 
-import dev.inlay.time.internal.DetachedScheduler;
-import dev.inlay.time.internal.Handoff;
+import dev.inlay.internal.time.DetachedScheduler;
+import dev.inlay.internal.time.Handoff;
 import java.sql.SQLException;
 import java.sql.SQLTimeoutException;
 import java.time.Duration;
@@ -47,7 +47,7 @@ public record Database(ConnectionPool pool, SessionSetup setup, Duration timeout
 
     /** The same for work that holds this much memory while it waits. */
     public <T> Mono<T> read(long bytes, Work<T> work) {
-        return submit(Call.Kind.READ, bytes, work);
+        return submit(PooledCall.Kind.READ, bytes, work);
     }
 
     /**
@@ -56,7 +56,7 @@ public record Database(ConnectionPool pool, SessionSetup setup, Duration timeout
      * @param bytes the memory that the work holds while it waits
      */
     public <T> Mono<T> run(long bytes, Work<T> work) {
-        return submit(Call.Kind.WRITE, bytes, work);
+        return submit(PooledCall.Kind.WRITE, bytes, work);
     }
 
     /**
@@ -65,7 +65,7 @@ public record Database(ConnectionPool pool, SessionSetup setup, Duration timeout
      * @param bytes the memory that the work holds while it waits
      */
     public <T> Mono<T> transaction(long bytes, Work<T> work) {
-        return submit(Call.Kind.TRANSACTION, bytes, work);
+        return submit(PooledCall.Kind.TRANSACTION, bytes, work);
     }
 
     /** Gives work that waits elsewhere, as in a batcher, the timeout of a call. */
@@ -88,9 +88,9 @@ public record Database(ConnectionPool pool, SessionSetup setup, Duration timeout
                 : Connector.Fault.OTHER;
     }
 
-    private <T> Mono<T> submit(Call.Kind kind, long bytes, Work<T> work) {
+    private <T> Mono<T> submit(PooledCall.Kind kind, long bytes, Work<T> work) {
         Mono<T> result = Mono.create(sink -> {
-            Call<T> call = new Call<>(this, kind, OVERHEAD_BYTES + bytes, work, sink);
+            PooledCall<T> call = new PooledCall<>(this, kind, OVERHEAD_BYTES + bytes, work, sink);
             sink.onCancel(() -> pool.cancel(call));
             pool.submit(call);
         });

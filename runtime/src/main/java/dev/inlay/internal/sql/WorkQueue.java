@@ -2,7 +2,7 @@ package dev.inlay.internal.sql;
 
 import dev.inlay.internal.concurrent.BoundedQueue;
 import dev.inlay.internal.concurrent.QueueLimit;
-import dev.inlay.time.internal.DroppedErrors;
+import dev.inlay.internal.time.DroppedErrors;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.function.Consumer;
 import org.slf4j.Logger;

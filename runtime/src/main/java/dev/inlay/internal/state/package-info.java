@@ -1,4 +1,4 @@
-/** What clients and stores of state agree on. No API. */
+/** Reads and writes state stores, also in a transaction of the application. */
 @NullMarked
 package dev.inlay.internal.state;
 

@@ -1,4 +1,4 @@
-/** Limits for YAML. No API. */
+/** Limits for YAML. */
 @NullMarked
 package dev.inlay.internal.yaml;
 

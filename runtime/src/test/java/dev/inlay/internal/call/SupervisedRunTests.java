@@ -4,9 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import ch.qos.logback.classic.Level;
-import dev.inlay.component.LogLines;
+import dev.inlay.internal.component.LogLines;
+import dev.inlay.internal.time.InterruptibleCall;
 import dev.inlay.time.TimeSource;
-import dev.inlay.time.internal.InterruptibleCall;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;

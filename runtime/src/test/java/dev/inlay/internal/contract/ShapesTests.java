@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import ch.qos.logback.classic.Level;
 import dev.inlay.codec.JsonCodec;
-import dev.inlay.codec.internal.CodecVariants;
-import dev.inlay.component.LogLines;
+import dev.inlay.internal.component.LogLines;
+import dev.inlay.internal.json.CodecVariants;
 import java.lang.reflect.Proxy;
 import org.junit.jupiter.api.Test;
 

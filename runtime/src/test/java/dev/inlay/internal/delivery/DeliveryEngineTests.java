@@ -94,7 +94,7 @@ class DeliveryEngineTests {
 
     private Mono<Void> resting() {
         return Mono.deferContextual(
-                        view -> view.get(Slot.class).releasedDuring(Mono.delay(Duration.ofSeconds(1), clock)))
+                        view -> view.get(DeliverySlot.class).releasedDuring(Mono.delay(Duration.ofSeconds(1), clock)))
                 .then();
     }
 

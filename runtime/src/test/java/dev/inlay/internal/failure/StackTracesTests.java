@@ -3,7 +3,7 @@ package dev.inlay.internal.failure;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.inlay.workflow.internal.typed.Failures;
+import dev.inlay.internal.workflow.typed.Failures;
 import java.io.IOException;
 import java.util.Collections;
 import java.util.stream.Stream;

@@ -3,8 +3,8 @@ package dev.inlay.internal.memory;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.inlay.internal.http.ResponseBodies;
 import dev.inlay.internal.memory.MemoryBudget.Use;
+import dev.inlay.internal.network.http.ResponseBodies;
 import dev.inlay.message.MessageTooLargeException;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;

@@ -11,12 +11,12 @@ class DeclineTimeoutTests {
 
     private static final Instant DUE = Instant.EPOCH;
     private static final Instant A_DAY_LATE = DUE.plus(Duration.ofDays(1));
-    private static final Outcome DECLINED = Outcome.declined("no handler");
-    private static final Outcome FAILED = Outcome.failed("no handler");
+    private static final TriggerOutcome DECLINED = TriggerOutcome.declined("no handler");
+    private static final TriggerOutcome FAILED = TriggerOutcome.failed("no handler");
 
     private final DeclineTimeout timeout = new DeclineTimeout();
 
-    private Outcome decline(Object job, Instant now) {
+    private TriggerOutcome decline(Object job, Instant now) {
         return timeout.apply(job, new Progress(DUE, DUE, 0, 0), DECLINED, now);
     }
 
@@ -37,7 +37,7 @@ class DeclineTimeoutTests {
 
     @Test
     void aTriggerThatTheCodeWouldMisreadWaitsWithoutALimit() {
-        Outcome waits = Outcome.declined(DeclineTimeout.WAITS_FOR_CODE + "it has the field 'amount'");
+        TriggerOutcome waits = TriggerOutcome.declined(DeclineTimeout.WAITS_FOR_CODE + "it has the field 'amount'");
         Progress progress = new Progress(DUE, DUE, 0, 0);
 
         assertThat(timeout.apply("refund", progress, waits, DUE)).isEqualTo(waits);

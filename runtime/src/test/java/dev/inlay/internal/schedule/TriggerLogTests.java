@@ -3,9 +3,7 @@ package dev.inlay.internal.schedule;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import ch.qos.logback.classic.Level;
-import dev.inlay.component.LogLines;
-import dev.inlay.scheduler.JobKey;
-import dev.inlay.scheduler.JobTarget;
+import dev.inlay.internal.component.LogLines;
 import dev.inlay.time.TimeSource;
 import org.junit.jupiter.api.Test;
 
@@ -22,7 +20,7 @@ class TriggerLogTests {
     private static String warningFor(String reason) {
         try (LogLines lines = new LogLines("dapr.runtime.scheduler")) {
             new TriggerLog(TimeSource.system())
-                    .undelivered(new JobKey(JobTarget.APPLICATION, "report"), Outcome.declined(reason));
+                    .undelivered(new JobKey(JobTarget.APPLICATION, "report"), TriggerOutcome.declined(reason));
             return String.join("\n", lines.at(Level.WARN));
         }
     }

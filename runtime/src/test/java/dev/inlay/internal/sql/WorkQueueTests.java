@@ -2,7 +2,7 @@ package dev.inlay.internal.sql;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.inlay.component.internal.ComponentCode;
+import dev.inlay.internal.component.ComponentCode;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.CountDownLatch;

@@ -3,7 +3,7 @@ package dev.inlay.internal.text;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import ch.qos.logback.classic.Level;
-import dev.inlay.component.LogLines;
+import dev.inlay.internal.component.LogLines;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 

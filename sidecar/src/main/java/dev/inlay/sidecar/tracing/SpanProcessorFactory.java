@@ -1,7 +1,7 @@
 package dev.inlay.sidecar.tracing;
 
-import dev.inlay.telemetry.TracingSettings;
-import dev.inlay.telemetry.TracingSettings.Otlp;
+import dev.inlay.internal.telemetry.TracingSettings;
+import dev.inlay.internal.telemetry.TracingSettings.Otlp;
 import io.opentelemetry.exporter.otlp.http.trace.OtlpHttpSpanExporter;
 import io.opentelemetry.exporter.otlp.trace.OtlpGrpcSpanExporter;
 import io.opentelemetry.exporter.zipkin.ZipkinSpanExporter;

@@ -1,8 +1,8 @@
 package dev.inlay.sidecar.tracing;
 
-import dev.inlay.telemetry.ObservedTelemetry;
-import dev.inlay.telemetry.Telemetry;
-import dev.inlay.telemetry.TracingSettings;
+import dev.inlay.internal.telemetry.ObservedTelemetry;
+import dev.inlay.internal.telemetry.Telemetry;
+import dev.inlay.internal.telemetry.TracingSettings;
 import io.micrometer.observation.ObservationHandler.FirstMatchingCompositeObservationHandler;
 import io.micrometer.observation.ObservationRegistry;
 import io.micrometer.tracing.handler.DefaultTracingObservationHandler;

@@ -1,17 +1,17 @@
 package dev.inlay.sidecar.validation;
 
-import dev.inlay.RuntimeBuilder;
 import dev.inlay.RuntimeOptions;
-import dev.inlay.api.ApiConfiguration;
 import dev.inlay.codec.JsonCodec;
 import dev.inlay.component.ComponentManifest;
 import dev.inlay.component.Fault;
 import dev.inlay.component.InvalidManifestException;
-import dev.inlay.component.Manifests;
 import dev.inlay.component.MetadataItem;
-import dev.inlay.component.ResourceKind;
 import dev.inlay.component.ResourceSource;
-import dev.inlay.component.reload.FolderSource;
+import dev.inlay.internal.boot.RuntimeBuilder;
+import dev.inlay.internal.component.Manifests;
+import dev.inlay.internal.component.ResourceKind;
+import dev.inlay.internal.component.reload.FolderSource;
+import dev.inlay.internal.endpoint.ApiConfiguration;
 import dev.inlay.process.log.JavaLogging;
 import dev.inlay.process.log.LogOutput;
 import dev.inlay.process.log.LogSettings;

@@ -2,12 +2,12 @@ package dev.inlay.sidecar.tracing;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.inlay.internal.telemetry.Telemetry;
+import dev.inlay.internal.telemetry.TracingSettings;
 import dev.inlay.message.InvokeRequest;
 import dev.inlay.message.InvokeResponse;
 import dev.inlay.message.MessageBody;
 import dev.inlay.message.MessageHeaders;
-import dev.inlay.telemetry.Telemetry;
-import dev.inlay.telemetry.TracingSettings;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;

@@ -1,13 +1,10 @@
 package dev.inlay.testkit.binding;
 
-import dev.inlay.RuntimeBuilder;
 import static dev.inlay.testkit.component.Calls.await;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.inlay.InlayRuntime;
 import dev.inlay.RuntimeOptions;
-import dev.inlay.app.AppChannel;
-import dev.inlay.app.AppHealth;
 import dev.inlay.binding.BindingRequest;
 import dev.inlay.binding.BindingResponse;
 import dev.inlay.binding.InputBinding;
@@ -18,6 +15,9 @@ import dev.inlay.component.ComponentFactory;
 import dev.inlay.component.ComponentManifest;
 import dev.inlay.component.MetadataField;
 import dev.inlay.component.ResourceSource;
+import dev.inlay.internal.app.AppChannel;
+import dev.inlay.internal.app.AppHealth;
+import dev.inlay.internal.boot.RuntimeBuilder;
 import dev.inlay.message.InvokeRequest;
 import dev.inlay.message.InvokeResponse;
 import dev.inlay.message.MessageBody;

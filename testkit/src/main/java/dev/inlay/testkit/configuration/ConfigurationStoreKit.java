@@ -4,10 +4,10 @@ import static dev.inlay.testkit.component.Calls.await;
 import static dev.inlay.testkit.component.Calls.result;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.inlay.configuration.ConfigurationBlock;
 import dev.inlay.configuration.ConfigurationItem;
 import dev.inlay.configuration.ConfigurationStore;
-import dev.inlay.resiliency.ResiliencyPolicies;
+import dev.inlay.internal.configuration.ConfigurationBlock;
+import dev.inlay.internal.resiliency.ResiliencyPolicies;
 import dev.inlay.testkit.component.Calls;
 import dev.inlay.testkit.component.ComponentRules;
 import dev.inlay.testkit.internal.OneComponent;

@@ -1,7 +1,7 @@
 package dev.inlay.testkit.controlplane;
 
 import dev.inlay.annotation.InternalApi;
-import dev.inlay.internal.http.HttpServers;
+import dev.inlay.internal.network.http.HttpServers;
 import java.net.InetSocketAddress;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;

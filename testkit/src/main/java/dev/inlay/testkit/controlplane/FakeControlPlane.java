@@ -1,9 +1,9 @@
 package dev.inlay.testkit.controlplane;
 
 import dev.inlay.annotation.InternalApi;
-import dev.inlay.identity.IdentityTls;
-import dev.inlay.identity.PeerMatchers;
-import dev.inlay.identity.SpiffeId;
+import dev.inlay.internal.identity.SpiffeId;
+import dev.inlay.internal.network.identity.IdentityTls;
+import dev.inlay.internal.network.identity.PeerMatchers;
 import dev.inlay.testkit.identity.TestAuthority;
 import dev.inlay.testkit.identity.TestWorkload;
 import dev.inlay.time.TimeSource;

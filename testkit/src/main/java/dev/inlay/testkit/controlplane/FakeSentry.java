@@ -2,8 +2,8 @@ package dev.inlay.testkit.controlplane;
 
 import com.google.protobuf.ByteString;
 import com.google.protobuf.Timestamp;
-import dev.inlay.identity.Pem;
-import dev.inlay.identity.SpiffeId;
+import dev.inlay.internal.identity.Pem;
+import dev.inlay.internal.identity.SpiffeId;
 import dev.inlay.protocol.sentry.v1.CAGrpc;
 import dev.inlay.protocol.sentry.v1.SignCertificateRequest;
 import dev.inlay.protocol.sentry.v1.SignCertificateResponse;

@@ -1,11 +1,11 @@
 package dev.inlay.testkit.identity;
 
 import dev.inlay.annotation.InternalApi;
-import dev.inlay.identity.KeyAlgorithm;
-import dev.inlay.identity.Pem;
-import dev.inlay.identity.SpiffeId;
-import dev.inlay.identity.Svid;
-import dev.inlay.identity.TrustAnchors;
+import dev.inlay.internal.identity.KeyAlgorithm;
+import dev.inlay.internal.identity.Pem;
+import dev.inlay.internal.identity.SpiffeId;
+import dev.inlay.internal.identity.Svid;
+import dev.inlay.internal.network.identity.TrustAnchors;
 import java.io.IOException;
 import java.math.BigInteger;
 import java.security.GeneralSecurityException;

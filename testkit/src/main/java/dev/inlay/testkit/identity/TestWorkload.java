@@ -1,9 +1,9 @@
 package dev.inlay.testkit.identity;
 
 import dev.inlay.annotation.InternalApi;
-import dev.inlay.identity.Svid;
-import dev.inlay.identity.TrustAnchors;
-import dev.inlay.identity.WorkloadIdentity;
+import dev.inlay.internal.identity.Svid;
+import dev.inlay.internal.network.identity.TrustAnchors;
+import dev.inlay.internal.network.identity.WorkloadIdentity;
 import java.security.cert.X509Certificate;
 import java.util.List;
 import reactor.core.publisher.Flux;

@@ -1,12 +1,12 @@
 package dev.inlay.testkit.peer;
 
-import dev.inlay.RuntimeBuilder;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.inlay.InlayRuntime;
 import dev.inlay.RuntimeOptions;
 import dev.inlay.annotation.InternalApi;
-import dev.inlay.internal.http.HttpServers;
+import dev.inlay.internal.boot.RuntimeBuilder;
+import dev.inlay.internal.network.http.HttpServers;
 import dev.inlay.message.InvokeRequest;
 import dev.inlay.message.InvokeResponse;
 import dev.inlay.message.MessageBody;

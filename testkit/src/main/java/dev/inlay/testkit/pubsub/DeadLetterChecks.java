@@ -1,6 +1,6 @@
 package dev.inlay.testkit.pubsub;
 
-import static dev.inlay.pubsub.Subscription.DEAD_LETTER_GROUP;
+import static dev.inlay.internal.pubsub.Subscription.DEAD_LETTER_GROUP;
 import static dev.inlay.testkit.component.Calls.await;
 import static dev.inlay.testkit.component.Calls.result;
 import static dev.inlay.testkit.pubsub.BrokerChecks.eventually;
@@ -10,9 +10,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import dev.inlay.internal.deadletter.OwnDeadLetters;
+import dev.inlay.internal.pubsub.RawTopicClient;
 import dev.inlay.pubsub.BrokerMessage;
 import dev.inlay.pubsub.MessageBroker;
-import dev.inlay.pubsub.RawTopicClient;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Map;

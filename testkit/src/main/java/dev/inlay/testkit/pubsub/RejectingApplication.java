@@ -1,6 +1,5 @@
 package dev.inlay.testkit.pubsub;
 
-import dev.inlay.RuntimeBuilder;
 import static dev.inlay.testkit.component.Calls.await;
 
 import dev.inlay.InlayRuntime;
@@ -12,13 +11,14 @@ import dev.inlay.component.ComponentFactory;
 import dev.inlay.component.ComponentManifest;
 import dev.inlay.component.MetadataField;
 import dev.inlay.component.ResourceSource;
+import dev.inlay.internal.boot.RuntimeBuilder;
+import dev.inlay.internal.pubsub.RawTopicClient;
+import dev.inlay.internal.pubsub.Subscription;
+import dev.inlay.internal.pubsub.TopicRegistry;
 import dev.inlay.pubsub.DropEventException;
 import dev.inlay.pubsub.EventHandler;
 import dev.inlay.pubsub.MessageBroker;
 import dev.inlay.pubsub.PublishOptions;
-import dev.inlay.pubsub.RawTopicClient;
-import dev.inlay.pubsub.Subscription;
-import dev.inlay.pubsub.TopicRegistry;
 import dev.inlay.testkit.component.Calls;
 import java.lang.reflect.Type;
 import java.time.Duration;

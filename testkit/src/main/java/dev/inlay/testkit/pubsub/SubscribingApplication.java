@@ -1,16 +1,16 @@
 package dev.inlay.testkit.pubsub;
 
-import dev.inlay.RuntimeBuilder;
 import static dev.inlay.testkit.component.Calls.await;
 import static dev.inlay.testkit.pubsub.RejectingApplication.PUBSUB;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.inlay.InlayRuntime;
 import dev.inlay.RuntimeOptions;
-import dev.inlay.app.AppChannel;
-import dev.inlay.app.AppHealth;
 import dev.inlay.component.ComponentManifest;
 import dev.inlay.component.ResourceSource;
+import dev.inlay.internal.app.AppChannel;
+import dev.inlay.internal.app.AppHealth;
+import dev.inlay.internal.boot.RuntimeBuilder;
 import dev.inlay.internal.deadletter.OwnDeadLetters;
 import dev.inlay.message.InvokeRequest;
 import dev.inlay.message.InvokeResponse;

@@ -1,10 +1,10 @@
 package dev.inlay.testkit.redis;
 
 import dev.inlay.annotation.InternalApi;
-import dev.inlay.identity.KeyAlgorithm;
-import dev.inlay.identity.Pem;
-import dev.inlay.identity.SpiffeId;
-import dev.inlay.identity.Svid;
+import dev.inlay.internal.identity.KeyAlgorithm;
+import dev.inlay.internal.identity.Pem;
+import dev.inlay.internal.identity.SpiffeId;
+import dev.inlay.internal.identity.Svid;
 import dev.inlay.testkit.identity.TestAuthority;
 import dev.inlay.time.TimeSource;
 import java.time.Duration;

@@ -2,7 +2,7 @@ package dev.inlay.testkit.wire;
 
 import dev.inlay.annotation.InternalApi;
 import dev.inlay.codec.JsonCodec;
-import dev.inlay.internal.http.HttpServers;
+import dev.inlay.internal.network.http.HttpServers;
 import io.netty.handler.codec.http.HttpHeaderNames;
 import io.netty.handler.codec.http.HttpHeaders;
 import java.io.ByteArrayOutputStream;

@@ -1,7 +1,7 @@
 package dev.inlay.testkit.identity;
 
-import dev.inlay.identity.PeerIdentity;
-import dev.inlay.identity.SpiffeId;
+import dev.inlay.internal.identity.SpiffeId;
+import dev.inlay.internal.network.identity.PeerIdentity;
 import io.grpc.ChannelCredentials;
 import io.grpc.ManagedChannel;
 import io.grpc.Metadata;

@@ -2,10 +2,10 @@ package dev.inlay.testkit.identity;
 
 import com.google.protobuf.ByteString;
 import com.google.protobuf.StringValue;
-import dev.inlay.identity.IdentityTls;
-import dev.inlay.identity.Pem;
-import dev.inlay.identity.SentryClient;
-import dev.inlay.identity.SpiffeId;
+import dev.inlay.internal.identity.Pem;
+import dev.inlay.internal.identity.SpiffeId;
+import dev.inlay.internal.network.identity.IdentityTls;
+import dev.inlay.internal.network.identity.SentryClient;
 import dev.inlay.protocol.sentry.v1.CAGrpc.CAImplBase;
 import dev.inlay.protocol.sentry.v1.SignCertificateRequest;
 import dev.inlay.protocol.sentry.v1.SignCertificateResponse;

@@ -7,19 +7,19 @@ import static org.awaitility.Awaitility.await;
 import ch.qos.logback.classic.Logger;
 import ch.qos.logback.classic.spi.ILoggingEvent;
 import ch.qos.logback.core.read.ListAppender;
-import dev.inlay.access.AccessControl;
 import dev.inlay.codec.JsonCodec;
 import dev.inlay.component.AppIdentity;
-import dev.inlay.identity.IdentityTls;
-import dev.inlay.identity.SpiffeId;
-import dev.inlay.identity.TrustAnchors;
+import dev.inlay.internal.access.AccessControl;
+import dev.inlay.internal.identity.SpiffeId;
+import dev.inlay.internal.network.identity.IdentityTls;
+import dev.inlay.internal.network.identity.TrustAnchors;
+import dev.inlay.internal.network.peer.PeerCredentials;
+import dev.inlay.internal.network.peer.PeerServer;
+import dev.inlay.internal.network.peer.PeerTransport;
+import dev.inlay.internal.telemetry.Telemetry;
 import dev.inlay.message.InvokeRequest;
 import dev.inlay.peer.PeerAddress;
-import dev.inlay.peer.PeerCredentials;
 import dev.inlay.peer.PeerException;
-import dev.inlay.peer.PeerServer;
-import dev.inlay.peer.PeerTransport;
-import dev.inlay.telemetry.Telemetry;
 import dev.inlay.time.TimeSource;
 import java.net.InetSocketAddress;
 import java.time.Duration;
@@ -60,7 +60,7 @@ class TlsFailureTests {
     }
 
     private static Logger logger() {
-        return (Logger) LoggerFactory.getLogger("dev.inlay.peer");
+        return (Logger) LoggerFactory.getLogger("dev.inlay.internal.network.peer");
     }
 
     private List<String> lines(String side) {

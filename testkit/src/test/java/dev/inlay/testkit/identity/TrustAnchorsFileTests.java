@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
-import dev.inlay.identity.TrustAnchorsFile;
+import dev.inlay.internal.network.identity.TrustAnchorsFile;
 import dev.inlay.time.TimeSource;
 import java.nio.file.Files;
 import java.nio.file.Path;

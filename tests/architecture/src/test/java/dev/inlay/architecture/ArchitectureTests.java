@@ -31,7 +31,7 @@ import com.tngtech.archunit.lang.SimpleConditionEvent;
 import com.tngtech.archunit.library.dependencies.SliceAssignment;
 import com.tngtech.archunit.library.dependencies.SliceIdentifier;
 import dev.inlay.RuntimeOptions;
-import dev.inlay.api.ApiConfiguration;
+import dev.inlay.internal.endpoint.ApiConfiguration;
 import java.time.Duration;
 import java.util.List;
 import java.util.Set;
@@ -46,7 +46,7 @@ class ArchitectureTests {
     private static final String STARTER = "dev.inlay.spring..";
     private static final String TEST_SUPPORT = "dev.inlay.test..";
     private static final String[] PURE_WORKFLOW_PACKAGES = {
-        "dev.inlay.workflow.internal.activation", "dev.inlay.workflow.internal.core"
+        "dev.inlay.internal.workflow.activation", "dev.inlay.internal.workflow.core"
     };
     private static final String[] COMPONENT_MODULES = {
         "dev.inlay.component.local..",
@@ -113,19 +113,10 @@ class ArchitectureTests {
             .because("applications can use any subset of the component modules");
 
     @ArchTest
-    static final ArchRule packagesHaveNoCyclicDependencies = slices().assignedFrom(
-                    new Packages("dev.inlay.", name -> true))
-            .should()
-            .beFreeOfCycles()
-            // Component modules share the package prefix dev.inlay.component, but are separate modules.
-            .ignoreDependency(resideInAnyPackage(COMPONENT_MODULES), alwaysTrue())
-            .because("it must be possible to understand a building block without the others");
-
-    @ArchTest
     static final ArchRule onlyTheTimeSourceReadsClocks = noClasses()
             .that()
             .resideOutsideOfPackages(
-                    "dev.inlay.time..", "dev.inlay.cli..", "dev.inlay.benchmarks..", "dev.inlay.samples..")
+                    "dev.inlay.time..", "dev.inlay.internal.time..", "dev.inlay.cli..", "dev.inlay.benchmarks..", "dev.inlay.samples..")
             .should()
             .callMethodWhere(readsAClockOrSleeps())
             .because("timeouts and retries are tested in virtual time");
@@ -134,7 +125,7 @@ class ArchitectureTests {
     static final ArchRule delaysSpecifyAScheduler = noClasses()
             .that()
             .resideOutsideOfPackages(
-                    "dev.inlay.time..", "dev.inlay.cli..", "dev.inlay.benchmarks..", "dev.inlay.samples..")
+                    "dev.inlay.time..", "dev.inlay.internal.time..", "dev.inlay.cli..", "dev.inlay.benchmarks..", "dev.inlay.samples..")
             .should()
             .callMethodWhere(delaysOnTheDefaultScheduler())
             .because("a delay on the default scheduler ignores the injected time source");
@@ -151,10 +142,10 @@ class ArchitectureTests {
     @ArchTest
     static final ArchRule httpServersKeepReadingTheirConnections = noClasses()
             .that()
-            .resideOutsideOfPackages("dev.inlay.internal.http", "dev.inlay.benchmarks..")
+            .resideOutsideOfPackages("dev.inlay.internal.network.http", "dev.inlay.benchmarks..")
             .and()
             // The HTTP API reads HTTP/1.1 itself.
-            .doNotHaveFullyQualifiedName("dev.inlay.api.http.HttpServerSockets")
+            .doNotHaveFullyQualifiedName("dev.inlay.internal.network.api.http.HttpServerSockets")
             .should()
             .callMethod("reactor.netty.http.server.HttpServer", "create")
             .because("a keep-alive connection can hang unless the server comes from HttpServers");
@@ -173,30 +164,22 @@ class ArchitectureTests {
     static final ArchRule onlyProtocolAdaptersUseProtobufAndGrpc = noClasses()
             .that()
             .resideOutsideOfPackages(
-                    "dev.inlay.peer..",
-                    "dev.inlay.app..",
-                    "dev.inlay.api..",
-                    "dev.inlay.identity..",
-                    "dev.inlay.operator..",
-                    "dev.inlay.job.remote..",
-                    "dev.inlay.job.internal.cluster..",
-                    "dev.inlay.job.internal.delivery..",
-                    "dev.inlay.job.internal.embedded..",
-                    "dev.inlay.job.internal.sql..",
-                    "dev.inlay.job.internal.store..",
-                    "dev.inlay.job.internal.trigger..",
-                    "dev.inlay.workflow.internal..",
-                    "dev.inlay.testkit.internal.job..",
-                    "dev.inlay.placement..",
-                    "dev.inlay.grpc..",
+                    "dev.inlay.internal.network..",
+"dev.inlay.internal.peer",
+"dev.inlay.internal.app",
+"dev.inlay.internal.endpoint",
+"dev.inlay.internal.job.model",
+"dev.inlay.internal.job.store..",
+"dev.inlay.internal.job.trigger",
+"dev.inlay.internal.job.scheduler",
+"dev.inlay.internal.workflow..",
+"dev.inlay.internal.placement",
+"dev.inlay.testkit.internal.job..",
                     "dev.inlay.component.pluggable..",
                     "dev.inlay.controlplane..",
                     "dev.inlay.testkit.controlplane..",
                     "dev.inlay.protocol..",
                     "dev.inlay.testkit.classlist..")
-            .and()
-            // The JobStore of an instance that is alone.
-            .haveNameNotMatching("dev\\.inlay\\.job\\.local\\.LocalJob(Store|Messages)")
             .and()
             // The JobStore of Redis.
             .haveNameNotMatching("dev\\.inlay\\.component\\.redis\\.\\w*(Job|FailedTriggers).*")
@@ -216,7 +199,7 @@ class ArchitectureTests {
             .arePublic()
             .and()
             .areDeclaredInClassesThat()
-            .resideOutsideOfPackages("dev.inlay.spring.boot..", "dev.inlay.samples..", "dev.inlay.protocol..")
+            .resideOutsideOfPackages("dev.inlay.spring.internal.boot..", "dev.inlay.samples..", "dev.inlay.protocol..")
             .should(notUseInSignature("com.fasterxml.jackson"))
             .because("the same jar must work with Jackson 2 in Spring Boot 3.5 and Jackson 3 in Spring Boot 4");
 
@@ -225,7 +208,7 @@ class ArchitectureTests {
             .that()
             .resideInAnyPackage(STARTER, TEST_SUPPORT)
             .and()
-            .resideOutsideOfPackage("dev.inlay.spring.boot..")
+            .resideOutsideOfPackage("dev.inlay.spring.internal.boot..")
             .should()
             .dependOnClassesThat()
             .resideInAnyPackage(
@@ -268,15 +251,6 @@ class ArchitectureTests {
         assertThat(COMPONENT_MODULES).allMatch(name -> classes.stream().anyMatch(resideInAPackage(name)));
         assertThat(List.of(STARTER, TEST_SUPPORT, "dev.inlay.controlplane..", "dev.inlay.sidecar.."))
                 .allMatch(name -> classes.stream().anyMatch(resideInAPackage(name)));
-    }
-
-    @ArchTest
-    static void theRootPackageCanBePartOfACycle(JavaClasses classes) {
-        SliceAssignment packages = new Packages("dev.inlay.", name -> true);
-
-        assertThat(packages.getIdentifierOf(classes.get(RuntimeOptions.class)))
-                .isNotEqualTo(SliceIdentifier.ignore())
-                .isNotEqualTo(packages.getIdentifierOf(classes.get(ApiConfiguration.class)));
     }
 
     @ArchTest

@@ -1,9 +1,9 @@
 package dev.inlay.architecture;
 
-import dev.inlay.RuntimeBuilder;
 import static org.assertj.core.api.Assertions.assertThatCode;
 
 import dev.inlay.RuntimeOptions;
+import dev.inlay.internal.boot.RuntimeBuilder;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

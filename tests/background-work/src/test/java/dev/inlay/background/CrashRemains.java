@@ -1,26 +1,26 @@
 package dev.inlay.background;
 
 import dev.inlay.InlayRuntime;
-import dev.inlay.block.BlockContext;
 import dev.inlay.codec.JsonCodec;
+import dev.inlay.internal.block.BlockContext;
 import dev.inlay.internal.call.CrashCounter;
 import dev.inlay.internal.call.CrashGuard;
-import dev.inlay.job.internal.trigger.Micros;
+import dev.inlay.internal.job.model.Micros;
+import dev.inlay.internal.schedule.JobData;
+import dev.inlay.internal.schedule.JobKey;
+import dev.inlay.internal.schedule.JobSpec;
+import dev.inlay.internal.schedule.JobTarget;
+import dev.inlay.internal.state.ActorStore;
+import dev.inlay.internal.workflow.LazyWorkflows;
+import dev.inlay.internal.workflow.typed.activity.SideStore;
 import dev.inlay.protocol.internal.workflow.BackendWorkflowState;
 import dev.inlay.protocol.internal.workflow.HistoryEvent;
 import dev.inlay.protocol.internal.workflow.Repetitions;
 import dev.inlay.scheduler.FailurePolicy;
-import dev.inlay.scheduler.Job;
-import dev.inlay.scheduler.JobData;
-import dev.inlay.scheduler.JobKey;
-import dev.inlay.scheduler.JobTarget;
-import dev.inlay.state.ActorStore;
 import dev.inlay.state.StateStore;
 import dev.inlay.state.StateValue;
 import dev.inlay.state.StoreGet;
 import dev.inlay.state.StoreSet;
-import dev.inlay.workflow.internal.LazyWorkflows;
-import dev.inlay.workflow.internal.typed.activity.SideStore;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
@@ -75,7 +75,7 @@ record CrashRemains(BlockContext app) {
         JobKey guard = new JobKey(JobTarget.actor(WORKFLOWS, workflow), "new-event-guard-crashed");
         app.scheduler()
                 .schedule(
-                        new Job(
+                        new JobSpec(
                                 guard,
                                 null,
                                 "0s",

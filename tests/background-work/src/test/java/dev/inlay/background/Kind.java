@@ -4,7 +4,7 @@ import dev.inlay.InlayRuntime;
 import dev.inlay.actor.ActorClient;
 import dev.inlay.actor.ActorKey;
 import dev.inlay.binding.BindingEvent;
-import dev.inlay.binding.internal.BindingRegistry;
+import dev.inlay.internal.binding.BindingRegistry;
 import dev.inlay.job.JobClient;
 import dev.inlay.job.JobOptions;
 import dev.inlay.pubsub.PublishClient;

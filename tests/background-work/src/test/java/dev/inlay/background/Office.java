@@ -81,7 +81,7 @@ class Office {
                 .properties(
                         "spring.application.name=office",
                         "spring.main.banner-mode=off",
-                        "logging.level.dev.inlay.spring.actor=error",
+                        "logging.level.dev.inlay.spring.internal.actor=error",
                         "HOME=" + home,
                         "inlay.outbox.enabled=false",
                         "inlay.components.pubsub.type=pubsub.in-memory",

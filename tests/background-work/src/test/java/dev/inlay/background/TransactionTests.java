@@ -5,11 +5,11 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.inlay.actor.ActorClient;
 import dev.inlay.actor.ActorKey;
+import dev.inlay.internal.job.model.TaskNames;
+import dev.inlay.internal.workflow.typed.activity.ExactlyOnce;
 import dev.inlay.job.BlockingJobClient;
 import dev.inlay.job.JobClient;
-import dev.inlay.job.internal.trigger.TaskNames;
 import dev.inlay.spring.internal.workflow.ActivityTransactions;
-import dev.inlay.workflow.internal.typed.activity.ExactlyOnce;
 import java.util.Objects;
 import java.util.concurrent.CancellationException;
 import java.util.concurrent.CompletableFuture;

@@ -1,35 +1,35 @@
 package dev.inlay.brokers;
 
-import dev.inlay.job.internal.trigger.ReservedJobs;
-import dev.inlay.RuntimeBuilder;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.inlay.InlayRuntime;
 import dev.inlay.RuntimeOptions;
-import dev.inlay.actor.RawActorClient;
-import dev.inlay.app.AppHealth;
-import dev.inlay.cluster.ClusterSettings;
 import dev.inlay.codec.TypeRef;
 import dev.inlay.component.AppIdentity;
 import dev.inlay.component.ComponentFactory;
 import dev.inlay.component.ComponentManifest;
 import dev.inlay.component.ResourceSource;
 import dev.inlay.component.postgres.PostgresClusterStoreFactory;
+import dev.inlay.internal.actor.RawActorClient;
+import dev.inlay.internal.app.AppHealth;
+import dev.inlay.internal.boot.RuntimeBuilder;
+import dev.inlay.internal.cluster.ClusterSettings;
+import dev.inlay.internal.job.client.DeclaredJobs;
+import dev.inlay.internal.job.client.RawJobClient;
+import dev.inlay.internal.job.model.ReservedJobs;
+import dev.inlay.internal.job.scheduler.ClusterJobScheduler;
+import dev.inlay.internal.peer.ServiceAddresses;
+import dev.inlay.internal.schedule.JobData;
+import dev.inlay.internal.schedule.JobKey;
+import dev.inlay.internal.schedule.JobScheduler;
+import dev.inlay.internal.schedule.JobSpec;
+import dev.inlay.internal.schedule.JobTarget;
 import dev.inlay.job.JobClient;
 import dev.inlay.job.JobOptions;
-import dev.inlay.job.RawJobClient;
-import dev.inlay.job.internal.DeclaredJobs;
-import dev.inlay.job.internal.cluster.ClusterJobScheduler;
 import dev.inlay.message.InvokeResponse;
 import dev.inlay.message.MessageBody;
 import dev.inlay.message.MessageHeaders;
-import dev.inlay.peer.ServiceAddresses;
-import dev.inlay.scheduler.Job;
-import dev.inlay.scheduler.JobData;
-import dev.inlay.scheduler.JobKey;
-import dev.inlay.scheduler.JobScheduler;
-import dev.inlay.scheduler.JobTarget;
 import dev.inlay.testkit.controlplane.FakeScheduler;
 import dev.inlay.testkit.process.TcpProxy;
 import dev.inlay.time.TimeSource;
@@ -157,7 +157,7 @@ class ClusterJobsTests {
         runtime.client(JobClient.class).schedule(name, JobOptions.after(delay)).block(LIMIT);
     }
 
-    private static List<Job> jobs(InlayRuntime runtime) {
+    private static List<JobSpec> jobs(InlayRuntime runtime) {
         return Objects.requireNonNull(
                 runtime.client(RawJobClient.class).list().collectList().block(LIMIT));
     }
@@ -257,7 +257,7 @@ class ClusterJobsTests {
         InlayRuntime first = host();
         host();
         Flux.range(0, 20)
-                .map(id -> new Job(
+                .map(id -> new JobSpec(
                         new JobKey(JobTarget.actor("Cart", "" + id), "expire"),
                         null,
                         "500ms",
@@ -296,7 +296,7 @@ class ClusterJobsTests {
     private Instant scheduleReport(InlayRuntime runtime) {
         Instant first = Instant.now().truncatedTo(ChronoUnit.SECONDS);
         RawJobClient jobs = runtime.client(RawJobClient.class);
-        jobs.schedule(new Job(REPORT, "@every 1h", first.toString(), null, 5, JobData.NONE, null), false)
+        jobs.schedule(new JobSpec(REPORT, "@every 1h", first.toString(), null, 5, JobData.NONE, null), false)
                 .block(LIMIT);
         Instant next = first.plus(Duration.ofHours(1));
         until(() -> next.equals(jobs.nextTime(jobs(runtime).get(0))));
@@ -315,8 +315,8 @@ class ClusterJobsTests {
         InlayRuntime member = start(member());
         assertThat(jobs(member))
                 .singleElement()
-                .returns(next.toString(), Job::dueTime)
-                .returns(4, Job::repeats);
+                .returns(next.toString(), JobSpec::dueTime)
+                .returns(4, JobSpec::repeats);
         stop(member);
         InlayRuntime unaware = start(alone());
         assertThat(jobs(unaware)).isEmpty();
@@ -324,8 +324,8 @@ class ClusterJobsTests {
 
         assertThat(jobs(start(member().leaveCluster(true))))
                 .singleElement()
-                .returns(next.toString(), Job::dueTime)
-                .returns(4, Job::repeats);
+                .returns(next.toString(), JobSpec::dueTime)
+                .returns(4, JobSpec::repeats);
         assertThat(storedJobs() + rows("members")).isZero();
         assertThat(runs).containsExactly("report");
     }
@@ -345,8 +345,8 @@ class ClusterJobsTests {
             until(() -> storedJobs() == 0);
             assertThat(jobs(successor))
                     .singleElement()
-                    .returns(next.toString(), Job::dueTime)
-                    .returns(4, Job::repeats);
+                    .returns(next.toString(), JobSpec::dueTime)
+                    .returns(4, JobSpec::repeats);
             stop(successor);
         }
     }
@@ -374,7 +374,7 @@ class ClusterJobsTests {
                 new ClusterJobScheduler(Mono.never(), new AppIdentity("shop", ""), LEASE, LIMIT, TimeSource.system());
 
         assertThatThrownBy(() -> scheduler
-                        .schedule(new Job(REPORT, null, "1h", null, null, data, null), true)
+                        .schedule(new JobSpec(REPORT, null, "1h", null, null, data, null), true)
                         .block(LIMIT))
                 .hasMessageContaining("1/16 of the heap");
     }

@@ -5,9 +5,9 @@ import static dev.inlay.testkit.component.Calls.await;
 import static dev.inlay.testkit.component.Calls.result;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.inlay.internal.lock.RawLockClient;
 import dev.inlay.lock.HeldLock;
 import dev.inlay.lock.LockClient;
-import dev.inlay.lock.RawLockClient;
 import dev.inlay.lock.UnlockStatus;
 import dev.inlay.testkit.component.Calls;
 import dev.inlay.testkit.redis.EmbeddedRedis;

@@ -1,6 +1,6 @@
 package dev.inlay.brokers;
 
-import static dev.inlay.pubsub.Subscription.DEAD_LETTER_GROUP;
+import static dev.inlay.internal.pubsub.Subscription.DEAD_LETTER_GROUP;
 import static dev.inlay.testkit.component.Calls.await;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;

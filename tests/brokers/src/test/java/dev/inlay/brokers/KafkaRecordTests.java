@@ -8,7 +8,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.inlay.InlayRuntime;
 import dev.inlay.InlayRuntimes;
 import dev.inlay.RuntimeOptions;
-import dev.inlay.app.AppHealth;
+import dev.inlay.internal.app.AppHealth;
 import dev.inlay.message.InvokeResponse;
 import dev.inlay.message.MessageBody;
 import dev.inlay.message.MessageHeaders;

@@ -3,20 +3,20 @@ package dev.inlay.brokers;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import dev.inlay.app.JobMessages;
-import dev.inlay.cluster.internal.ClusterStore;
 import dev.inlay.component.AppIdentity;
 import dev.inlay.component.postgres.PostgresClusterStoreFactory;
-import dev.inlay.job.internal.cluster.ClusterJobScheduler;
-import dev.inlay.job.internal.store.JobStore;
-import dev.inlay.job.internal.store.Replica;
-import dev.inlay.job.internal.trigger.Trigger;
+import dev.inlay.internal.app.JobMessages;
+import dev.inlay.internal.cluster.ClusterStore;
+import dev.inlay.internal.job.model.Trigger;
+import dev.inlay.internal.job.scheduler.ClusterJobScheduler;
+import dev.inlay.internal.job.store.JobStore;
+import dev.inlay.internal.job.store.Replica;
+import dev.inlay.internal.schedule.JobData;
+import dev.inlay.internal.schedule.JobKey;
+import dev.inlay.internal.schedule.JobScheduler;
+import dev.inlay.internal.schedule.JobSpec;
+import dev.inlay.internal.schedule.JobTarget;
 import dev.inlay.scheduler.FailurePolicy;
-import dev.inlay.scheduler.Job;
-import dev.inlay.scheduler.JobData;
-import dev.inlay.scheduler.JobKey;
-import dev.inlay.scheduler.JobScheduler;
-import dev.inlay.scheduler.JobTarget;
 import dev.inlay.testkit.component.TestManifest;
 import dev.inlay.testkit.internal.job.FailedTriggerRules;
 import dev.inlay.testkit.internal.job.JobMethodContract;
@@ -118,7 +118,7 @@ class PostgresClusterJobStoreTests {
         protected void stop() {}
 
         @Override
-        protected void store(Job job, Instant due) {
+        protected void store(JobSpec job, Instant due) {
             var definition = JobMessages.write(job, dev.inlay.protocol.internal.scheduler.Job.newBuilder())
                     .clearData()
                     .build();
@@ -170,7 +170,7 @@ class PostgresClusterJobStoreTests {
             JobKey key = new JobKey(JobTarget.APPLICATION, "report");
 
             scheduler
-                    .schedule(new Job(key, null, "20ms", null, null, JobData.NONE, new FailurePolicy.Drop()), false)
+                    .schedule(new JobSpec(key, null, "20ms", null, null, JobData.NONE, new FailurePolicy.Drop()), false)
                     .block(LIMIT);
 
             await().atMost(LIMIT)

@@ -4,11 +4,11 @@ import static dev.inlay.testkit.component.Calls.await;
 import static dev.inlay.testkit.component.Calls.result;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.inlay.cluster.internal.ClusterStore;
-import dev.inlay.cluster.internal.mailbox.MailboxStore;
-import dev.inlay.cluster.internal.mailbox.MailboxStore.Key;
-import dev.inlay.cluster.internal.mailbox.MailboxStore.Row;
 import dev.inlay.component.postgres.PostgresClusterStoreFactory;
+import dev.inlay.internal.cluster.ClusterStore;
+import dev.inlay.internal.cluster.mailbox.MailboxStore;
+import dev.inlay.internal.cluster.mailbox.MailboxStore.Key;
+import dev.inlay.internal.cluster.mailbox.MailboxStore.Row;
 import dev.inlay.testkit.cluster.internal.SqlClusterStoreKit;
 import dev.inlay.testkit.component.TestManifest;
 import dev.inlay.testkit.postgres.PgBouncer;

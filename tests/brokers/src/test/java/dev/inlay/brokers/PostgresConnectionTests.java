@@ -7,10 +7,10 @@ import static org.awaitility.Awaitility.await;
 
 import dev.inlay.binding.BindingRequest;
 import dev.inlay.binding.OutputBinding;
-import dev.inlay.identity.KeyAlgorithm;
-import dev.inlay.identity.Pem;
-import dev.inlay.identity.SpiffeId;
-import dev.inlay.identity.Svid;
+import dev.inlay.internal.identity.KeyAlgorithm;
+import dev.inlay.internal.identity.Pem;
+import dev.inlay.internal.identity.SpiffeId;
+import dev.inlay.internal.identity.Svid;
 import dev.inlay.state.StateStore;
 import dev.inlay.state.StateValue;
 import dev.inlay.state.StoreSet;

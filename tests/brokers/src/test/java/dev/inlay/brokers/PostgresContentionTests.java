@@ -4,7 +4,6 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import dev.inlay.cluster.internal.ClusterStore;
 import dev.inlay.component.AppIdentity;
 import dev.inlay.component.Component;
 import dev.inlay.component.ComponentContext;
@@ -13,6 +12,7 @@ import dev.inlay.component.postgres.PostgresBrokerFactory;
 import dev.inlay.component.postgres.PostgresClusterStoreFactory;
 import dev.inlay.component.postgres.PostgresLockStoreFactory;
 import dev.inlay.component.postgres.PostgresStateStoreFactory;
+import dev.inlay.internal.cluster.ClusterStore;
 import dev.inlay.lock.LockStore;
 import dev.inlay.pubsub.BrokerMessage;
 import dev.inlay.pubsub.MessageBroker;

@@ -4,9 +4,9 @@ import static dev.inlay.testkit.component.Calls.await;
 import static dev.inlay.testkit.component.Calls.failureOf;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.inlay.cluster.internal.ClusterStore;
-import dev.inlay.cluster.internal.mailbox.MailboxStore;
 import dev.inlay.component.postgres.PostgresClusterStoreFactory;
+import dev.inlay.internal.cluster.ClusterStore;
+import dev.inlay.internal.cluster.mailbox.MailboxStore;
 import dev.inlay.internal.sql.PostgresProbes;
 import dev.inlay.pubsub.BrokerMessage;
 import dev.inlay.pubsub.MessageBroker;

@@ -4,10 +4,10 @@ import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import dev.inlay.cluster.internal.ClusterStore;
 import dev.inlay.component.postgres.PostgresClusterStoreFactory;
-import dev.inlay.job.internal.store.JobStore;
-import dev.inlay.job.internal.trigger.Trigger;
+import dev.inlay.internal.cluster.ClusterStore;
+import dev.inlay.internal.job.model.Trigger;
+import dev.inlay.internal.job.store.JobStore;
 import dev.inlay.testkit.component.TestManifest;
 import dev.inlay.testkit.internal.job.TestJobs;
 import java.sql.SQLException;

@@ -2,11 +2,11 @@ package dev.inlay.brokers;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.inlay.internal.state.IndexUnusableException;
+import dev.inlay.internal.state.IndexedStore;
+import dev.inlay.internal.state.WorkflowFilter;
+import dev.inlay.internal.state.WorkflowIndex;
 import dev.inlay.state.StateStore;
-import dev.inlay.state.internal.IndexUnusableException;
-import dev.inlay.state.internal.IndexedStore;
-import dev.inlay.state.internal.WorkflowFilter;
-import dev.inlay.state.internal.WorkflowIndex;
 import dev.inlay.testkit.component.Calls;
 import dev.inlay.testkit.component.Failover;
 import dev.inlay.testkit.internal.workflow.WorkflowIndexRules;

@@ -4,13 +4,13 @@ import static dev.inlay.testkit.component.Calls.await;
 
 import com.rabbitmq.client.Channel;
 import com.rabbitmq.client.Connection;
+import dev.inlay.internal.time.Sessions;
 import dev.inlay.pubsub.BrokerMessage;
 import dev.inlay.pubsub.MessageBroker;
 import dev.inlay.pubsub.MessageBroker.MessageHandler;
 import dev.inlay.pubsub.SubscribeRequest;
 import dev.inlay.testkit.component.Calls;
 import dev.inlay.testkit.component.TestManifest;
-import dev.inlay.time.Sessions;
 import dev.inlay.time.TimeSource;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;

@@ -4,7 +4,7 @@ import static dev.inlay.testkit.component.Calls.await;
 import static dev.inlay.testkit.component.Calls.failureOf;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.inlay.component.internal.LoginRefusedException;
+import dev.inlay.internal.component.LoginRefusedException;
 import dev.inlay.pubsub.MessageBroker;
 import dev.inlay.testkit.component.TestManifest;
 import java.net.URI;

@@ -5,7 +5,7 @@ import static dev.inlay.testkit.component.Calls.failureOf;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.rabbitmq.client.Connection;
-import dev.inlay.component.internal.Outages;
+import dev.inlay.internal.component.Outages;
 import dev.inlay.internal.deadletter.OwnDeadLetters;
 import dev.inlay.internal.deadletter.UndeliverableException;
 import dev.inlay.pubsub.BrokerMessage;

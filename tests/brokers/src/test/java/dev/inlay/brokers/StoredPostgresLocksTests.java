@@ -6,8 +6,8 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.inlay.component.ComponentManifest;
 import dev.inlay.formats.StoredLocksKit;
+import dev.inlay.internal.lock.RawLockClient;
 import dev.inlay.lock.LockStore;
-import dev.inlay.lock.RawLockClient;
 import dev.inlay.testkit.component.TestManifest;
 import java.io.IOException;
 import java.sql.SQLException;

@@ -62,7 +62,7 @@ abstract class CallerContextRules {
                 "--spring.main.banner-mode=off",
                 "--spring.application.name=vault",
                 "--logging.level.root=warn",
-                "--logging.level.dev.inlay.actor.typed=error",
+                "--logging.level.dev.inlay.internal.actor.typed=error",
                 "--inlay.isolated=" + isInMemory());
         probe = application.getBean(Probe.class);
     }

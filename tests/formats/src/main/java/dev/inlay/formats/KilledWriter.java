@@ -2,10 +2,10 @@ package dev.inlay.formats;
 
 import static java.util.Objects.requireNonNull;
 
-import dev.inlay.cluster.internal.ClusterStore;
 import dev.inlay.component.ComponentFactory;
-import dev.inlay.job.internal.store.JobStore;
-import dev.inlay.job.internal.store.Replica;
+import dev.inlay.internal.cluster.ClusterStore;
+import dev.inlay.internal.job.store.JobStore;
+import dev.inlay.internal.job.store.Replica;
 import dev.inlay.testkit.component.TestManifest;
 import java.time.Duration;
 import java.util.Map;

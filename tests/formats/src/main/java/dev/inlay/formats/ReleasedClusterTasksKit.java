@@ -6,11 +6,11 @@ import static org.assertj.core.api.Assertions.tuple;
 import static org.awaitility.Awaitility.await;
 
 import dev.inlay.InlayRuntime;
-import dev.inlay.app.AppHealth;
+import dev.inlay.internal.app.AppHealth;
+import dev.inlay.internal.schedule.FailedTrigger;
+import dev.inlay.internal.schedule.FailedTriggers;
 import dev.inlay.job.JobClient;
 import dev.inlay.job.JobRun;
-import dev.inlay.scheduler.FailedTrigger;
-import dev.inlay.scheduler.FailedTriggers;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.slf4j.event.Level;

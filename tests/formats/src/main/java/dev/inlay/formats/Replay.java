@@ -1,6 +1,7 @@
 package dev.inlay.formats;
 
 import com.google.protobuf.StringValue;
+import dev.inlay.internal.workflow.core.Events;
 import dev.inlay.protocol.internal.workflow.CompleteWorkflowAction;
 import dev.inlay.protocol.internal.workflow.ExecutionStartedEvent;
 import dev.inlay.protocol.internal.workflow.HistoryEvent;
@@ -9,7 +10,6 @@ import dev.inlay.protocol.internal.workflow.WorkItem;
 import dev.inlay.protocol.internal.workflow.WorkflowAction;
 import dev.inlay.protocol.internal.workflow.WorkflowRequest;
 import dev.inlay.protocol.internal.workflow.WorkflowResponse;
-import dev.inlay.workflow.internal.core.Events;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayDeque;

@@ -1,6 +1,5 @@
 package dev.inlay.formats;
 
-import dev.inlay.RuntimeBuilder;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -8,33 +7,34 @@ import static org.assertj.core.api.Assertions.tuple;
 
 import dev.inlay.InlayRuntime;
 import dev.inlay.RuntimeOptions;
-import dev.inlay.cluster.ClusterSettings;
-import dev.inlay.cluster.ClusterStatus;
-import dev.inlay.cluster.internal.ClusterStore;
-import dev.inlay.cluster.internal.MemberStore.Acknowledgement;
-import dev.inlay.cluster.internal.MemberStore.Row;
-import dev.inlay.cluster.internal.MemberStore.Snapshot;
 import dev.inlay.codec.JsonCodec;
 import dev.inlay.component.AppIdentity;
 import dev.inlay.component.ComponentFactory;
 import dev.inlay.component.ComponentManifest;
 import dev.inlay.component.ResourceSource;
-import dev.inlay.identity.Pem;
+import dev.inlay.internal.boot.RuntimeBuilder;
+import dev.inlay.internal.cluster.ClusterSettings;
+import dev.inlay.internal.cluster.ClusterStatus;
+import dev.inlay.internal.cluster.ClusterStore;
+import dev.inlay.internal.cluster.MemberStore.Acknowledgement;
+import dev.inlay.internal.cluster.MemberStore.Row;
+import dev.inlay.internal.cluster.MemberStore.Snapshot;
+import dev.inlay.internal.identity.Pem;
+import dev.inlay.internal.job.model.JobKeys;
+import dev.inlay.internal.job.model.Trigger;
+import dev.inlay.internal.job.scheduler.ClusterJobScheduler;
+import dev.inlay.internal.job.store.JobStore;
+import dev.inlay.internal.job.store.Replica;
+import dev.inlay.internal.schedule.FailedTrigger;
+import dev.inlay.internal.schedule.FailedTriggers;
+import dev.inlay.internal.schedule.JobData;
+import dev.inlay.internal.schedule.JobKey;
+import dev.inlay.internal.schedule.JobScheduler;
+import dev.inlay.internal.schedule.JobSpec;
+import dev.inlay.internal.schedule.JobTarget;
 import dev.inlay.internal.schedule.Progress;
-import dev.inlay.job.internal.cluster.ClusterJobScheduler;
-import dev.inlay.job.internal.store.JobStore;
-import dev.inlay.job.internal.store.Replica;
-import dev.inlay.job.internal.trigger.JobKeys;
-import dev.inlay.job.internal.trigger.Trigger;
 import dev.inlay.peer.PeerAddress;
-import dev.inlay.scheduler.FailedTrigger;
-import dev.inlay.scheduler.FailedTriggers;
 import dev.inlay.scheduler.FailurePolicy;
-import dev.inlay.scheduler.Job;
-import dev.inlay.scheduler.JobData;
-import dev.inlay.scheduler.JobKey;
-import dev.inlay.scheduler.JobScheduler;
-import dev.inlay.scheduler.JobTarget;
 import dev.inlay.testkit.component.TestManifest;
 import java.io.IOException;
 import java.security.GeneralSecurityException;
@@ -177,8 +177,8 @@ public abstract class StoredClusterKit {
 
         assertThat(get(shop.list(app).collectList()))
                 .containsExactly(
-                        new Job(new JobKey(app, "export"), null, "2026-11-02T10:05:00Z", null, null, BYTES, drop),
-                        new Job(
+                        new JobSpec(new JobKey(app, "export"), null, "2026-11-02T10:05:00Z", null, null, BYTES, drop),
+                        new JobSpec(
                                 new JobKey(app, "farewell"),
                                 null,
                                 "2026-12-24T18:00:00Z",
@@ -186,7 +186,7 @@ public abstract class StoredClusterKit {
                                 null,
                                 JobData.NONE,
                                 drop),
-                        new Job(
+                        new JobSpec(
                                 new JobKey(app, "report"),
                                 "@every 1h",
                                 "10m",
@@ -195,7 +195,7 @@ public abstract class StoredClusterKit {
                                 BYTES,
                                 new FailurePolicy.Constant(Duration.ofMillis(90_500), 7)));
         assertThat(get(shop.list(CART).collectList()))
-                .containsExactly(new Job(
+                .containsExactly(new JobSpec(
                         new JobKey(CART, "expire"),
                         "@every 2h",
                         "30h",
@@ -204,7 +204,7 @@ public abstract class StoredClusterKit {
                         JSON,
                         new FailurePolicy.Constant(Duration.ofSeconds(10), null)));
         assertThat(get(scheduler(store, "billing").list(app).collectList()))
-                .containsExactly(new Job(new JobKey(app, "report"), null, "10m", null, null, BYTES, drop));
+                .containsExactly(new JobSpec(new JobKey(app, "report"), null, "10m", null, null, BYTES, drop));
     }
 
     @Test

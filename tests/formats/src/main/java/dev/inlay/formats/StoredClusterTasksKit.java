@@ -1,6 +1,5 @@
 package dev.inlay.formats;
 
-import dev.inlay.RuntimeBuilder;
 import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.tuple;
@@ -8,21 +7,22 @@ import static org.awaitility.Awaitility.await;
 
 import dev.inlay.InlayRuntime;
 import dev.inlay.RuntimeOptions;
-import dev.inlay.app.AppHealth;
-import dev.inlay.cluster.ClusterSettings;
 import dev.inlay.component.ComponentFactory;
 import dev.inlay.component.ComponentManifest;
 import dev.inlay.component.ResourceSource;
+import dev.inlay.internal.app.AppHealth;
+import dev.inlay.internal.boot.RuntimeBuilder;
+import dev.inlay.internal.cluster.ClusterSettings;
+import dev.inlay.internal.job.control.ControlCall;
+import dev.inlay.internal.job.control.StartRate;
+import dev.inlay.internal.job.model.TaskNames;
+import dev.inlay.internal.job.run.JobRegistry;
 import dev.inlay.job.BlockingJobClient;
 import dev.inlay.job.JobClient;
 import dev.inlay.job.JobMethodStatus;
 import dev.inlay.job.JobRun;
 import dev.inlay.job.JobStatus;
 import dev.inlay.job.ScheduledJob;
-import dev.inlay.job.internal.control.ControlCall;
-import dev.inlay.job.internal.control.StartRate;
-import dev.inlay.job.internal.run.JobRegistry;
-import dev.inlay.job.internal.trigger.TaskNames;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayDeque;

@@ -5,12 +5,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import dev.inlay.codec.JsonCodec;
+import dev.inlay.internal.pubsub.RawTopicClient;
+import dev.inlay.internal.pubsub.Subscription;
 import dev.inlay.pubsub.BrokerMessage;
 import dev.inlay.pubsub.CloudEvent;
 import dev.inlay.pubsub.MessageBroker;
-import dev.inlay.pubsub.RawTopicClient;
 import dev.inlay.pubsub.SubscribeRequest;
-import dev.inlay.pubsub.Subscription;
 import dev.inlay.testkit.component.TestManifest;
 import dev.inlay.testkit.pubsub.RejectingApplication;
 import java.nio.charset.StandardCharsets;

@@ -1,14 +1,14 @@
 package dev.inlay.formats;
 
-import dev.inlay.RuntimeBuilder;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.inlay.InlayRuntime;
 import dev.inlay.RuntimeOptions;
 import dev.inlay.component.ComponentManifest;
 import dev.inlay.component.ResourceSource;
+import dev.inlay.internal.boot.RuntimeBuilder;
+import dev.inlay.internal.lock.RawLockClient;
 import dev.inlay.lock.LockClient;
-import dev.inlay.lock.RawLockClient;
 import dev.inlay.lock.UnlockStatus;
 import java.time.Duration;
 import java.util.Map;

@@ -2,15 +2,15 @@ package dev.inlay.formats;
 
 import com.google.protobuf.StringValue;
 import dev.inlay.InlayRuntime;
-import dev.inlay.grpc.ReactiveCalls;
+import dev.inlay.internal.network.grpc.ReactiveCalls;
+import dev.inlay.internal.workflow.LazyWorkflows;
+import dev.inlay.internal.workflow.WorkerStreams;
 import dev.inlay.protocol.internal.workflow.ActivityRequest;
 import dev.inlay.protocol.internal.workflow.ActivityResponse;
 import dev.inlay.protocol.internal.workflow.GetWorkItemsRequest;
 import dev.inlay.protocol.internal.workflow.TaskHubSidecarServiceGrpc;
 import dev.inlay.protocol.internal.workflow.WorkItem;
 import dev.inlay.protocol.internal.workflow.WorkflowResponse;
-import dev.inlay.workflow.internal.LazyWorkflows;
-import dev.inlay.workflow.internal.WorkerStreams;
 import io.grpc.Channel;
 import java.time.Duration;
 import java.util.List;

@@ -11,27 +11,27 @@ import dev.inlay.InlayRuntime;
 import dev.inlay.actor.Actor;
 import dev.inlay.actor.ActorClient;
 import dev.inlay.actor.ActorKey;
-import dev.inlay.actor.ActorRegistry;
 import dev.inlay.actor.ActorState;
-import dev.inlay.actor.RawActorClient;
 import dev.inlay.actor.Reminder;
 import dev.inlay.actor.StateKey;
-import dev.inlay.actor.typed.ActorBeans;
-import dev.inlay.actor.typed.ActorClass;
-import dev.inlay.actor.typed.ActorDependencies;
-import dev.inlay.app.AppHealth;
 import dev.inlay.codec.JsonCodec;
 import dev.inlay.component.ComponentManifest;
 import dev.inlay.component.MetadataItem;
 import dev.inlay.component.ResourceSource;
-import dev.inlay.job.RawJobClient;
+import dev.inlay.internal.actor.ActorRegistry;
+import dev.inlay.internal.actor.RawActorClient;
+import dev.inlay.internal.actor.typed.ActorBeans;
+import dev.inlay.internal.actor.typed.ActorClass;
+import dev.inlay.internal.actor.typed.ActorDependencies;
+import dev.inlay.internal.app.AppHealth;
+import dev.inlay.internal.job.client.RawJobClient;
+import dev.inlay.internal.schedule.JobData;
+import dev.inlay.internal.schedule.JobKey;
+import dev.inlay.internal.schedule.JobSpec;
+import dev.inlay.internal.schedule.JobTarget;
 import dev.inlay.pubsub.BrokerMessage;
 import dev.inlay.pubsub.CloudEvent;
 import dev.inlay.scheduler.FailurePolicy;
-import dev.inlay.scheduler.Job;
-import dev.inlay.scheduler.JobData;
-import dev.inlay.scheduler.JobKey;
-import dev.inlay.scheduler.JobTarget;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -85,7 +85,7 @@ class StoredActorsTests {
 
             assertThat(broker.messages).singleElement().satisfies(StoredActorsTests::assertEvent);
             assertThat(runtime.client(RawJobClient.class).list().collectList().block(LIMIT))
-                    .containsExactly(new Job(
+                    .containsExactly(new JobSpec(
                             new JobKey(JobTarget.APPLICATION, "invoice"),
                             "@every 1h0m0s",
                             "2026-11-03T08:00:00Z",
@@ -94,7 +94,7 @@ class StoredActorsTests {
                             new JobData("", "{\"name\":\"tea\",\"price\":3}".getBytes(UTF_8)),
                             new FailurePolicy.Constant(Duration.ofMillis(90_500), 7)));
             assertThat(reminders(runtime))
-                    .contains(new Job(
+                    .contains(new JobSpec(
                             new JobKey(JobTarget.actor("Cart", "42"), "offer"),
                             "@every 3h0m0s",
                             "2026-11-09T08:00:00Z",
@@ -153,7 +153,7 @@ class StoredActorsTests {
             assertThat(addOne(runtime)).isEqualTo(7);
 
             assertThat(reminders(runtime))
-                    .extracting(Job::dueTime, Job::schedule, Job::ttl)
+                    .extracting(JobSpec::dueTime, JobSpec::schedule, JobSpec::ttl)
                     .containsExactly(tuple("30h", "@every 2h0m0s", "96h"));
         }
     }
@@ -191,7 +191,7 @@ class StoredActorsTests {
         runtime.client(RawActorClient.class).deleteReminder(CART, "expire").block(LIMIT);
     }
 
-    private static List<Job> reminders(InlayRuntime runtime) {
+    private static List<JobSpec> reminders(InlayRuntime runtime) {
         return requireNonNull(runtime.client(RawActorClient.class)
                 .listReminders(CART)
                 .collectList()

@@ -1,14 +1,14 @@
 package dev.inlay.formats;
 
-import dev.inlay.job.internal.trigger.ReservedJobs;
 import static dev.inlay.formats.LoadedStore.LIMIT;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.inlay.InlayRuntime;
-import dev.inlay.job.RawJobClient;
-import dev.inlay.job.internal.Declarations;
-import dev.inlay.job.internal.DeclaredJobs;
-import dev.inlay.scheduler.Job;
+import dev.inlay.internal.job.client.Declarations;
+import dev.inlay.internal.job.client.DeclaredJobs;
+import dev.inlay.internal.job.client.RawJobClient;
+import dev.inlay.internal.job.model.ReservedJobs;
+import dev.inlay.internal.schedule.JobSpec;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.Map;
@@ -50,7 +50,7 @@ class StoredDeclaredJobsTests {
             String etag = store.get(nightly).etag();
             InlayRuntime runtime = store.start(store.manifest());
             RawJobClient jobs = runtime.client(RawJobClient.class);
-            assertThat(jobs.get("hourly").map(Job::schedule).block(LIMIT)).isEqualTo("@every 1h");
+            assertThat(jobs.get("hourly").map(JobSpec::schedule).block(LIMIT)).isEqualTo("@every 1h");
 
             runtime.client(DeclaredJobs.class)
                     .start(Map.of("nightly", "0 30 2 * * *"))

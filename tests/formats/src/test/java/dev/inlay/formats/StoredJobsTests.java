@@ -9,25 +9,25 @@ import dev.inlay.InlayRuntime;
 import dev.inlay.actor.Actor;
 import dev.inlay.actor.ActorClient;
 import dev.inlay.actor.ActorKey;
-import dev.inlay.actor.ActorRegistry;
 import dev.inlay.actor.ActorState;
-import dev.inlay.actor.RawActorClient;
 import dev.inlay.actor.Reminder;
 import dev.inlay.actor.StateKey;
-import dev.inlay.actor.typed.ActorBeans;
-import dev.inlay.actor.typed.ActorClass;
-import dev.inlay.actor.typed.ActorDependencies;
-import dev.inlay.app.AppHealth;
 import dev.inlay.codec.JsonCodec;
-import dev.inlay.job.RawJobClient;
+import dev.inlay.internal.actor.ActorRegistry;
+import dev.inlay.internal.actor.RawActorClient;
+import dev.inlay.internal.actor.typed.ActorBeans;
+import dev.inlay.internal.actor.typed.ActorClass;
+import dev.inlay.internal.actor.typed.ActorDependencies;
+import dev.inlay.internal.app.AppHealth;
+import dev.inlay.internal.job.client.RawJobClient;
+import dev.inlay.internal.schedule.JobData;
+import dev.inlay.internal.schedule.JobKey;
+import dev.inlay.internal.schedule.JobSpec;
+import dev.inlay.internal.schedule.JobTarget;
 import dev.inlay.message.InvokeResponse;
 import dev.inlay.message.MessageBody;
 import dev.inlay.message.MessageHeaders;
 import dev.inlay.scheduler.FailurePolicy;
-import dev.inlay.scheduler.Job;
-import dev.inlay.scheduler.JobData;
-import dev.inlay.scheduler.JobKey;
-import dev.inlay.scheduler.JobTarget;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -51,7 +51,7 @@ class StoredJobsTests {
     private static final String REPORT_KEY = "shop||dapr.internal.jobs||app||report";
     private static final ActorKey CART = new ActorKey("Cart", "42");
 
-    private static final Job REPORT = new Job(
+    private static final JobSpec REPORT = new JobSpec(
             new JobKey(JobTarget.APPLICATION, "report"),
             "@every 1h",
             "10m",
@@ -59,7 +59,7 @@ class StoredJobsTests {
             24,
             new JobData("type.example.com/shop.Report", new byte[] {0, -1, 't', 'e', 'a'}),
             new FailurePolicy.Constant(Duration.ofMillis(90_500), 7));
-    private static final Job FAREWELL = new Job(
+    private static final JobSpec FAREWELL = new JobSpec(
             new JobKey(JobTarget.APPLICATION, "farewell"),
             null,
             "2026-12-24T18:00:00Z",
@@ -116,7 +116,7 @@ class StoredJobsTests {
                             .collectList()
                             .block(LIMIT))
                     .containsExactlyInAnyOrder(
-                            new Job(
+                            new JobSpec(
                                     new JobKey(cart, "expire"),
                                     "@every 2h0m0s",
                                     "30h",
@@ -124,7 +124,7 @@ class StoredJobsTests {
                                     null,
                                     JobData.NONE,
                                     untilDone),
-                            new Job(new JobKey(cart, "offer"), null, "168h0m0s", null, null, offered, untilDone));
+                            new JobSpec(new JobKey(cart, "offer"), null, "168h0m0s", null, null, offered, untilDone));
         }
     }
 

@@ -3,7 +3,7 @@ package dev.inlay.formats;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.inlay.component.ComponentManifest;
-import dev.inlay.lock.RawLockClient;
+import dev.inlay.internal.lock.RawLockClient;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.sql.Connection;

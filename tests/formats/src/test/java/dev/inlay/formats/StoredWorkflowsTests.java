@@ -5,7 +5,7 @@ import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.inlay.InlayRuntime;
-import dev.inlay.app.AppHealth;
+import dev.inlay.internal.app.AppHealth;
 import dev.inlay.protocol.internal.workflow.OrchestrationStatus;
 import dev.inlay.protocol.internal.workflow.WorkflowMetadata;
 import java.nio.file.Path;

@@ -1,6 +1,5 @@
 package dev.inlay.formats;
 
-import dev.inlay.RuntimeBuilder;
 import static dev.inlay.formats.LoadedStore.LIMIT;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -8,21 +7,22 @@ import static org.awaitility.Awaitility.await;
 
 import dev.inlay.InlayRuntime;
 import dev.inlay.RuntimeOptions;
-import dev.inlay.app.AppHealth;
-import dev.inlay.cluster.ClusterSettings;
 import dev.inlay.component.ComponentManifest;
 import dev.inlay.component.ResourceSource;
 import dev.inlay.component.redis.RedisClusterStoreFactory;
 import dev.inlay.component.redis.RedisStateStoreFactory;
-import dev.inlay.component.reload.ReloadListener;
-import dev.inlay.component.reload.ResourceChange;
+import dev.inlay.internal.app.AppHealth;
+import dev.inlay.internal.boot.RuntimeBuilder;
+import dev.inlay.internal.cluster.ClusterSettings;
+import dev.inlay.internal.component.reload.ReloadListener;
+import dev.inlay.internal.component.reload.ResourceChange;
+import dev.inlay.internal.workflow.WorkflowOperations;
+import dev.inlay.internal.workflow.Workflows;
+import dev.inlay.internal.workflow.core.Refusal;
 import dev.inlay.protocol.internal.workflow.EventRaisedEvent;
 import dev.inlay.protocol.internal.workflow.ExecutionTerminatedEvent;
 import dev.inlay.protocol.internal.workflow.RerunWorkflowFromEventRequest;
 import dev.inlay.testkit.redis.EmbeddedRedis;
-import dev.inlay.workflow.internal.WorkflowOperations;
-import dev.inlay.workflow.internal.Workflows;
-import dev.inlay.workflow.internal.core.Refusal;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -5,11 +5,11 @@ import static java.util.Objects.requireNonNull;
 
 import com.google.protobuf.StringValue;
 import dev.inlay.InlayRuntime;
+import dev.inlay.internal.workflow.LazyWorkflows;
+import dev.inlay.internal.workflow.Workflows;
 import dev.inlay.protocol.internal.workflow.CreateInstanceRequest;
 import dev.inlay.protocol.internal.workflow.EventRaisedEvent;
 import dev.inlay.protocol.internal.workflow.WorkflowMetadata;
-import dev.inlay.workflow.internal.LazyWorkflows;
-import dev.inlay.workflow.internal.Workflows;
 import java.util.function.Predicate;
 
 /** Blocking calls of the workflows of a runtime. */

@@ -19,7 +19,7 @@ import dev.inlay.pubsub.PublishClient
 import dev.inlay.pubsub.Topic
 import dev.inlay.spring.data.EnableStateRepositories
 import dev.inlay.workflow.WorkflowClient
-import dev.inlay.workflow.internal.LazyWorkflows
+import dev.inlay.internal.workflow.LazyWorkflows
 import java.time.Duration
 import java.util.concurrent.CompletableFuture
 import java.util.concurrent.ConcurrentHashMap

@@ -5,11 +5,11 @@ import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 import static org.awaitility.Awaitility.await;
 
 import dev.inlay.InlayRuntime;
-import dev.inlay.cluster.ClusterStatus;
-import dev.inlay.cluster.internal.ClusterMeters;
+import dev.inlay.internal.cluster.ClusterMeters;
+import dev.inlay.internal.cluster.ClusterStatus;
+import dev.inlay.internal.telemetry.FailureListener;
+import dev.inlay.internal.telemetry.Telemetry;
 import dev.inlay.spring.internal.dashboard.DashboardApi;
-import dev.inlay.telemetry.Telemetry;
-import dev.inlay.telemetry.internal.FailureListener;
 import dev.inlay.testkit.process.FreePorts;
 import dev.inlay.time.TimeSource;
 import io.micrometer.core.instrument.Counter;

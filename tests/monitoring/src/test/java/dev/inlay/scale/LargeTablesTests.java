@@ -4,19 +4,19 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import dev.inlay.InlayRuntime;
-import dev.inlay.actor.RawActorClient;
 import dev.inlay.dashboard.internal.page.Dashboard;
+import dev.inlay.internal.actor.RawActorClient;
 import dev.inlay.internal.host.HostNames;
+import dev.inlay.internal.schedule.JobData;
+import dev.inlay.internal.schedule.JobKey;
+import dev.inlay.internal.schedule.JobSpec;
+import dev.inlay.internal.schedule.JobTarget;
 import dev.inlay.job.BlockingJobClient;
 import dev.inlay.job.JobClient;
 import dev.inlay.job.JobOptions;
 import dev.inlay.pubsub.PublishClient;
 import dev.inlay.scale.LargeApplication.Mails;
 import dev.inlay.scale.LargeApplication.Order;
-import dev.inlay.scheduler.Job;
-import dev.inlay.scheduler.JobData;
-import dev.inlay.scheduler.JobKey;
-import dev.inlay.scheduler.JobTarget;
 import dev.inlay.time.TimeSource;
 import dev.inlay.workflow.WorkflowClient;
 import io.micrometer.core.instrument.MeterRegistry;
@@ -262,7 +262,7 @@ class LargeTablesTests {
     void aReminderShowsWhenItIsDue() throws Exception {
         RawActorClient actors = application.getBean(InlayRuntime.class).client(RawActorClient.class);
         actors.createReminder(
-                        new Job(
+                        new JobSpec(
                                 new JobKey(new JobTarget.Actor("Cart", "8"), "expire"),
                                 null,
                                 "24h",

@@ -3,15 +3,15 @@ package com.example.bank;
 import static java.util.Objects.requireNonNull;
 
 import dev.inlay.InlayRuntime;
+import dev.inlay.internal.workflow.typed.activity.ExactlyOnce;
+import dev.inlay.internal.workflow.typed.client.WorkflowOutbox;
 import dev.inlay.job.JobClient;
 import dev.inlay.spring.internal.dashboard.DashboardApi;
+import dev.inlay.spring.internal.outbox.OutboxLifecycle;
 import dev.inlay.spring.internal.workflow.ActivityTransactions;
-import dev.inlay.spring.lifecycle.OutboxLifecycle;
 import dev.inlay.time.TimeSource;
 import dev.inlay.workflow.StartOptions;
 import dev.inlay.workflow.WorkflowClient;
-import dev.inlay.workflow.internal.typed.activity.ExactlyOnce;
-import dev.inlay.workflow.internal.typed.client.WorkflowOutbox;
 import io.r2dbc.spi.Connection;
 import io.r2dbc.spi.ConnectionFactory;
 import jakarta.persistence.EntityManagerFactory;

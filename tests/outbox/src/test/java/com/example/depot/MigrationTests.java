@@ -6,7 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatException;
 import static org.awaitility.Awaitility.await;
 
 import dev.inlay.component.postgres.MigrationScript;
-import dev.inlay.spring.outbox.OutboxFormats;
+import dev.inlay.spring.internal.workflow.OutboxFormats;
 import dev.inlay.state.StateClient;
 import dev.inlay.workflow.BlockingWorkflowClient;
 import dev.inlay.workflow.WorkflowClient;

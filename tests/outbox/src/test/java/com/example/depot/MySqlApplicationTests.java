@@ -9,7 +9,7 @@ import dev.inlay.component.mysql.MySqlMigrationScript;
 import dev.inlay.job.BlockingJobClient;
 import dev.inlay.job.JobClient;
 import dev.inlay.job.TaskOptions;
-import dev.inlay.spring.outbox.OutboxFormats;
+import dev.inlay.spring.internal.workflow.OutboxFormats;
 import dev.inlay.state.BlockingStateClient;
 import dev.inlay.state.StateClient;
 import dev.inlay.state.StateOptions;

@@ -5,10 +5,10 @@ import static org.awaitility.Awaitility.await;
 
 import com.zaxxer.hikari.HikariDataSource;
 import dev.inlay.InlayRuntime;
+import dev.inlay.internal.schedule.FailedTrigger;
+import dev.inlay.internal.schedule.FailedTriggers;
 import dev.inlay.job.BlockingJobClient;
 import dev.inlay.job.JobClient;
-import dev.inlay.scheduler.FailedTrigger;
-import dev.inlay.scheduler.FailedTriggers;
 import dev.inlay.workflow.BlockingWorkflowClient;
 import dev.inlay.workflow.WorkflowClient;
 import java.nio.file.Path;

@@ -1,6 +1,6 @@
 package dev.inlay.sdk;
 
-import dev.inlay.api.ApiServers;
+import dev.inlay.internal.network.ApiServers;
 import java.net.InetSocketAddress;
 import org.springframework.context.ConfigurableApplicationContext;
 

@@ -1,6 +1,6 @@
 package dev.inlay.sdk;
 
-import dev.inlay.api.ApiServers;
+import dev.inlay.internal.network.ApiServers;
 import dev.inlay.invoke.InvokeClient;
 import dev.inlay.job.JobClient;
 import dev.inlay.job.JobOptions;

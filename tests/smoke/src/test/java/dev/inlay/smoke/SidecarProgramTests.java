@@ -83,7 +83,7 @@ class SidecarProgramTests {
             api.post("/v1.0/state/statestore", "[{\"key\":\"a\",\"value\":1}]");
 
             assertThat(Files.readAllLines(loaded))
-                    .filteredOn(line -> line.contains("dev.inlay.api.http.StateItem "))
+                    .filteredOn(line -> line.contains("dev.inlay.internal.endpoint.StateItem "))
                     .singleElement()
                     .asString()
                     .contains("shared objects file");

@@ -1,6 +1,6 @@
 package dev.inlay.spring;
 
-import dev.inlay.spring.health.ComponentHealth;
+import dev.inlay.spring.internal.actuator.ComponentHealth;
 import io.lettuce.core.resource.ClientResources;
 import java.lang.reflect.Constructor;
 import java.time.Duration;

@@ -2,8 +2,8 @@ package dev.inlay.spring;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.inlay.spring.actor.ActorClassRegistrar;
-import dev.inlay.spring.invoke.InvokeExchangeRegistrar;
+import dev.inlay.spring.internal.actor.ActorClassRegistrar;
+import dev.inlay.spring.internal.invoke.InvokeExchangeRegistrar;
 import org.junit.jupiter.api.Test;
 import org.springframework.boot.autoconfigure.AutoConfigurationPackage;
 import org.springframework.boot.autoconfigure.AutoConfigurationPackages;

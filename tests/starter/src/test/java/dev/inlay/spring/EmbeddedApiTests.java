@@ -3,10 +3,10 @@ package dev.inlay.spring;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import dev.inlay.api.ApiServers;
+import dev.inlay.internal.network.ApiServers;
 import dev.inlay.spring.apps.ApplicationLauncher;
 import dev.inlay.spring.apps.EmbeddedEchoApplication;
-import dev.inlay.spring.lifecycle.ApiLifecycle;
+import dev.inlay.spring.internal.api.ApiLifecycle;
 import io.dapr.v1.DaprGrpc;
 import io.dapr.v1.DaprMetadataProtos.GetMetadataRequest;
 import io.grpc.ManagedChannel;

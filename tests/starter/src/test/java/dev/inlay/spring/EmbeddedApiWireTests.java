@@ -1,6 +1,6 @@
 package dev.inlay.spring;
 
-import dev.inlay.api.ApiServers;
+import dev.inlay.internal.network.ApiServers;
 import dev.inlay.spring.apps.ApplicationLauncher;
 import dev.inlay.spring.apps.EmbeddedEchoApplication;
 import dev.inlay.testkit.wire.HttpWireKit;

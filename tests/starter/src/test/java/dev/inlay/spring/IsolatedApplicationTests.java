@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
 import dev.inlay.InlayRuntime;
-import dev.inlay.api.ApiServers;
 import dev.inlay.error.InlayException;
+import dev.inlay.internal.network.ApiServers;
 import dev.inlay.invoke.InvokeClient;
 import dev.inlay.spring.apps.StoreApplication;
 import dev.inlay.state.StateClient;

@@ -2,7 +2,7 @@ package dev.inlay.spring;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.inlay.spring.autoconfigure.InlayAutoConfiguration;
+import dev.inlay.spring.internal.runtime.InlayAutoConfiguration;
 import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.DriverManager;

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 import static org.awaitility.Awaitility.await;
 
-import dev.inlay.api.ApiServers;
+import dev.inlay.internal.network.ApiServers;
 import dev.inlay.spring.apps.ActuatorClient;
 import dev.inlay.spring.apps.ApplicationLauncher;
 import dev.inlay.spring.apps.StoreApplication;

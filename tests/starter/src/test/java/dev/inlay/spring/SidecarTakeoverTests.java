@@ -3,7 +3,7 @@ package dev.inlay.spring;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.inlay.component.AppIdentity;
-import dev.inlay.spring.autoconfigure.InlayAutoConfiguration;
+import dev.inlay.spring.internal.runtime.InlayAutoConfiguration;
 import java.io.IOException;
 import java.net.StandardProtocolFamily;
 import java.net.UnixDomainSocketAddress;

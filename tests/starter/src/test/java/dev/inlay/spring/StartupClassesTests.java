@@ -76,7 +76,7 @@ class StartupClassesTests {
         plain.classesByPackage().forEach((name, count) -> added.merge(name, -count, Long::sum));
         added.values().removeIf(count -> count == 0);
 
-        assertThat(added).containsKey("dev.inlay.peer");
+        assertThat(added).containsKey("dev.inlay.internal.network.peer");
         assertThat(added.values().stream().mapToLong(Long::longValue).sum())
                 .as("""
                         Classes that the slim starter adds to the start of a web application. Load the new ones on first use, or, if \
@@ -90,7 +90,7 @@ class StartupClassesTests {
     void anApplicationWithoutTheDashboardHasNothingOfIt() throws IOException {
         assertThat(Application.libraries("complete")).doesNotContain("inlay-dashboard", "thymeleaf", "ognl");
         assertThat(complete.verifiedBeyond(plain))
-                .contains("dev.inlay.spring.autoconfigure.InlayAutoConfiguration")
+                .contains("dev.inlay.spring.internal.runtime.InlayAutoConfiguration")
                 .filteredOn(name -> name.contains(".dashboard."))
                 .as("Only the properties, so that the application can say which dependency they need")
                 .isSubsetOf("dev.inlay.spring.internal.dashboard.DashboardProperties");

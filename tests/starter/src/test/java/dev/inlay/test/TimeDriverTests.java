@@ -106,9 +106,9 @@ class TimeDriverTests {
     @Test
     void tooManyTriggersFailInsteadOfTakingHours() {
         Timeline timeline = new Timeline(Instant.EPOCH);
-        Activity activity = new Activity(scheduler, () -> {});
+        RunningWork activity = new RunningWork(scheduler, () -> {});
         TimeDriver driver = new TimeDriver(timeline, activity, 100);
-        Mono<Object> work = activity.track(Activity.Kind.WORK, () -> "", Mono.empty());
+        Mono<Object> work = activity.track(RunningWork.Kind.WORK, () -> "", Mono.empty());
         for (int i = 1; i <= 1000; i++) {
             timeline.add(i % 5 == 0 ? work::subscribe : () -> {}, i * 1_000_000L);
         }
@@ -124,7 +124,7 @@ class TimeDriverTests {
 
     @Test
     void eventsThatWaitForTheirRedeliveryHaveALimit() {
-        Redelivery redelivery = new Redelivery(message -> Mono.error(new IllegalStateException("rejected")), scheduler);
+        TestRedelivery redelivery = new TestRedelivery(message -> Mono.error(new IllegalStateException("rejected")), scheduler);
         BrokerMessage megabyte = new BrokerMessage("orders", new byte[1 << 20], Map.of());
         Flux.range(0, 63).concatMap(each -> redelivery.handle(megabyte)).blockLast();
 

@@ -8,7 +8,7 @@ import com.anthropic.models.messages.ToolChoiceAny;
 import com.anthropic.models.messages.ToolChoiceAuto;
 import com.anthropic.models.messages.ToolChoiceNone;
 import dev.inlay.conversation.ConversationRequest;
-import dev.inlay.conversation.internal.service.JsonObjects;
+import dev.inlay.internal.conversation.JsonObjects;
 import java.time.Duration;
 import java.util.HashSet;
 import java.util.LinkedHashMap;

@@ -7,7 +7,7 @@ import dev.inlay.conversation.ConversationResponse;
 import dev.inlay.conversation.RejectedPromptException;
 import dev.inlay.conversation.TokenUsage;
 import dev.inlay.conversation.ToolCall;
-import dev.inlay.conversation.internal.service.CutOffCalls;
+import dev.inlay.internal.network.conversation.CutOffCalls;
 import java.io.IOException;
 import java.io.InputStream;
 import java.util.ArrayList;

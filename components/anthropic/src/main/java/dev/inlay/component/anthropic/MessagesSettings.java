@@ -2,7 +2,7 @@ package dev.inlay.component.anthropic;
 
 import dev.inlay.component.ComponentMetadata;
 import dev.inlay.component.InvalidComponentException;
-import dev.inlay.conversation.internal.service.ModelSettings;
+import dev.inlay.internal.conversation.ModelSettings;
 import java.net.URI;
 import java.util.List;
 import java.util.Map;

@@ -1,7 +1,7 @@
 package dev.inlay.component.anthropic;
 
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
-import dev.inlay.conversation.internal.service.JsonObjects;
+import dev.inlay.internal.conversation.JsonObjects;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Set;

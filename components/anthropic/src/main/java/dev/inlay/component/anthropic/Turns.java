@@ -12,7 +12,7 @@ import dev.inlay.conversation.ConversationMessage;
 import dev.inlay.conversation.ConversationMessage.Role;
 import dev.inlay.conversation.RejectedPromptException;
 import dev.inlay.conversation.ToolCall;
-import dev.inlay.conversation.internal.service.JsonObjects;
+import dev.inlay.internal.conversation.JsonObjects;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;

@@ -1,6 +1,6 @@
 package dev.inlay.aws.internal;
 
-import dev.inlay.component.internal.ComponentCode;
+import dev.inlay.internal.component.ComponentCode;
 import dev.inlay.internal.concurrent.Limiter;
 import dev.inlay.internal.concurrent.QueueLimit;
 import io.netty.util.concurrent.EventExecutor;

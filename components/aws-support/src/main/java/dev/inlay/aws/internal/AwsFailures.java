@@ -1,8 +1,8 @@
 package dev.inlay.aws.internal;
 
 import dev.inlay.error.CommonError;
-import dev.inlay.error.ErrorMessages;
 import dev.inlay.error.InlayException;
+import dev.inlay.internal.error.ErrorMessages;
 import java.io.IOException;
 import java.net.ConnectException;
 import java.net.UnknownHostException;

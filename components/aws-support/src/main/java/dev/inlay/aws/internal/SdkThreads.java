@@ -1,6 +1,6 @@
 package dev.inlay.aws.internal;
 
-import dev.inlay.component.internal.ComponentCode;
+import dev.inlay.internal.component.ComponentCode;
 import java.util.concurrent.Callable;
 import reactor.core.publisher.Mono;
 

@@ -6,7 +6,7 @@ import com.azure.storage.blob.models.DeleteSnapshotsOptionType;
 import dev.inlay.azure.internal.AzureCalls;
 import dev.inlay.azure.internal.AzureFailure;
 import dev.inlay.component.ComponentMetadata;
-import dev.inlay.error.ErrorMessages;
+import dev.inlay.internal.error.ErrorMessages;
 import dev.inlay.internal.file.ConfinedFolder;
 import dev.inlay.internal.text.PaddedBase64;
 import java.io.IOException;

@@ -5,7 +5,7 @@ import com.azure.storage.blob.models.BlobItemProperties;
 import com.azure.storage.blob.models.BlobListDetails;
 import com.azure.storage.blob.models.ListBlobsOptions;
 import dev.inlay.binding.BindingResponse;
-import dev.inlay.binding.internal.Payload;
+import dev.inlay.internal.binding.Payload;
 import dev.inlay.internal.memory.BulkLimits;
 import java.time.OffsetDateTime;
 import java.util.Base64;

@@ -7,7 +7,7 @@ import dev.inlay.binding.BindingEvent;
 import dev.inlay.binding.InputBinding;
 import dev.inlay.component.ComponentContext;
 import dev.inlay.component.InvalidComponentException;
-import dev.inlay.error.ErrorMessages;
+import dev.inlay.internal.error.ErrorMessages;
 import dev.inlay.internal.text.PaddedBase64;
 import dev.inlay.time.TimeSource;
 import java.time.Duration;

@@ -11,7 +11,7 @@ import dev.inlay.component.ComponentContext;
 import dev.inlay.component.ComponentMetadata;
 import dev.inlay.component.InvalidComponentException;
 import dev.inlay.internal.text.QuotedText;
-import dev.inlay.time.Durations;
+import dev.inlay.internal.time.Durations;
 import java.time.Duration;
 import java.util.Arrays;
 import java.util.Base64;

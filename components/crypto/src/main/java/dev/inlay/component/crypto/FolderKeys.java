@@ -2,11 +2,11 @@ package dev.inlay.component.crypto;
 
 import dev.inlay.component.InvalidComponentException;
 import dev.inlay.crypto.KeyWrapAlgorithm;
-import dev.inlay.crypto.internal.CryptoThreads;
-import dev.inlay.crypto.internal.KeyFiles;
-import dev.inlay.crypto.internal.LocalKey;
-import dev.inlay.crypto.internal.LocalKeyProvider;
-import dev.inlay.error.ErrorMessages;
+import dev.inlay.internal.crypto.CryptoThreads;
+import dev.inlay.internal.crypto.KeyFiles;
+import dev.inlay.internal.crypto.LocalKey;
+import dev.inlay.internal.crypto.LocalKeyProvider;
+import dev.inlay.internal.error.ErrorMessages;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.InvalidPathException;

@@ -2,12 +2,12 @@ package dev.inlay.component.crypto;
 
 import dev.inlay.component.InvalidComponentException;
 import dev.inlay.crypto.KeyWrapAlgorithm;
-import dev.inlay.crypto.internal.CryptoThreads;
-import dev.inlay.crypto.internal.JsonWebKeys;
-import dev.inlay.crypto.internal.LocalKey;
-import dev.inlay.crypto.internal.LocalKeyProvider;
-import dev.inlay.error.ErrorMessages;
-import dev.inlay.internal.http.ResponseBodies;
+import dev.inlay.internal.crypto.CryptoThreads;
+import dev.inlay.internal.crypto.JsonWebKeys;
+import dev.inlay.internal.crypto.LocalKey;
+import dev.inlay.internal.crypto.LocalKeyProvider;
+import dev.inlay.internal.error.ErrorMessages;
+import dev.inlay.internal.network.http.ResponseBodies;
 import dev.inlay.time.TimeSource;
 import java.io.IOException;
 import java.net.URI;

@@ -1,6 +1,5 @@
 package dev.inlay.component.crypto;
 
-import dev.inlay.RuntimeBuilder;
 import static dev.inlay.crypto.KeyWrapAlgorithm.A256KW;
 import static dev.inlay.crypto.KeyWrapAlgorithm.RSA_OAEP_256;
 import static dev.inlay.testkit.component.Calls.await;
@@ -19,6 +18,7 @@ import dev.inlay.crypto.DataCipher;
 import dev.inlay.crypto.EncryptOptions;
 import dev.inlay.error.CryptoError;
 import dev.inlay.error.InlayException;
+import dev.inlay.internal.boot.RuntimeBuilder;
 import dev.inlay.message.MessageBody;
 import dev.inlay.testkit.component.Calls;
 import java.io.ByteArrayInputStream;

@@ -1,6 +1,5 @@
 package dev.inlay.component.crypto;
 
-import dev.inlay.RuntimeBuilder;
 import static dev.inlay.testkit.component.Calls.failureOf;
 import static dev.inlay.testkit.component.Calls.result;
 import static java.nio.charset.StandardCharsets.UTF_8;
@@ -12,15 +11,16 @@ import dev.inlay.component.AppIdentity;
 import dev.inlay.component.ComponentContext;
 import dev.inlay.component.ComponentFactory;
 import dev.inlay.component.MetadataField;
-import dev.inlay.component.reload.ReloadListener;
-import dev.inlay.component.reload.ResourceChange;
 import dev.inlay.crypto.CryptoClient;
 import dev.inlay.crypto.CryptoProvider;
 import dev.inlay.crypto.EncryptOptions;
 import dev.inlay.crypto.KeyWrapAlgorithm;
 import dev.inlay.crypto.UnusableKeyException;
-import dev.inlay.metrics.DaprMetrics;
-import dev.inlay.metrics.MetricSettings;
+import dev.inlay.internal.boot.RuntimeBuilder;
+import dev.inlay.internal.component.reload.ReloadListener;
+import dev.inlay.internal.component.reload.ResourceChange;
+import dev.inlay.internal.endpoint.MetricSettings;
+import dev.inlay.internal.network.metrics.DaprMetrics;
 import dev.inlay.testkit.component.Calls;
 import dev.inlay.time.TimeSource;
 import java.io.IOException;

@@ -2,9 +2,9 @@ package dev.inlay.component.dynamodb;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import dev.inlay.codec.JsonText;
 import dev.inlay.component.ComponentMetadata;
 import dev.inlay.component.InvalidComponentException;
+import dev.inlay.internal.json.JsonText;
 import dev.inlay.state.StateValue;
 import dev.inlay.state.StoreSet;
 import dev.inlay.state.StoredValue;

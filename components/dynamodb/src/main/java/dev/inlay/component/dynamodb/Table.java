@@ -65,7 +65,7 @@ final class Table {
     Mono<Void> set(StoreSet set) {
         Instant now = time.now();
         Map<String, AttributeValue> item = items.item(set, now);
-        Condition condition = new Condition(items, now).require(set).orWritten(item);
+        ItemCondition condition = new ItemCondition(items, now).require(set).orWritten(item);
         PutItemRequest request = PutItemRequest.builder()
                 .tableName(name)
                 .item(item)
@@ -78,7 +78,7 @@ final class Table {
     }
 
     Mono<Void> delete(StoreDelete delete) {
-        Condition condition = new Condition(items, time.now()).require(delete);
+        ItemCondition condition = new ItemCondition(items, time.now()).require(delete);
         DeleteItemRequest request = DeleteItemRequest.builder()
                 .tableName(name)
                 .key(items.key(delete.key()))

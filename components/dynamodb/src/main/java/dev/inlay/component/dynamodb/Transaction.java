@@ -1,6 +1,6 @@
 package dev.inlay.component.dynamodb;
 
-import dev.inlay.message.RandomIds;
+import dev.inlay.internal.message.RandomIds;
 import dev.inlay.state.EtagMismatchException;
 import dev.inlay.state.ExpectedValue;
 import dev.inlay.state.StateStoreException;
@@ -31,13 +31,13 @@ final class Transaction {
     private static final long MAX_BYTES = 4L << 20;
 
     private static final class Action {
-        final Condition condition;
+        final ItemCondition condition;
 
         @Nullable StoreOperation first;
 
         @Nullable StoreOperation last;
 
-        Action(Condition condition) {
+        Action(ItemCondition condition) {
             this.condition = condition;
         }
     }
@@ -63,7 +63,7 @@ final class Transaction {
     }
 
     private Action actionOf(String key) {
-        return actions.computeIfAbsent(key, any -> new Action(new Condition(items, now)));
+        return actions.computeIfAbsent(key, any -> new Action(new ItemCondition(items, now)));
     }
 
     /** The first operation whose condition cannot hold after an earlier operation on its key. */
@@ -72,7 +72,7 @@ final class Transaction {
         for (StoreOperation operation : operations) {
             StoreOperation before = latest.put(operation.key(), operation);
             if (before != null
-                    && Condition.isConditional(operation)
+                    && ItemCondition.isConditional(operation)
                     && (operation.etag() != null || before instanceof StoreSet)) {
                 return operation;
             }
@@ -102,7 +102,7 @@ final class Transaction {
     }
 
     private TransactWriteItem write(String table, String key, Action action) {
-        Condition condition = action.condition;
+        ItemCondition condition = action.condition;
         ReturnValuesOnConditionCheckFailure returned =
                 hasOwnCondition(action) ? ReturnValuesOnConditionCheckFailure.ALL_OLD : null;
         TransactWriteItem.Builder write = TransactWriteItem.builder();
@@ -132,7 +132,7 @@ final class Transaction {
 
     /** If so, only the item tells whether its ETag or its value was wrong. */
     private static boolean hasOwnCondition(Action action) {
-        return action.first != null && Condition.isConditional(action.first);
+        return action.first != null && ItemCondition.isConditional(action.first);
     }
 
     /** Why DynamoDB has cancelled the transaction; null if no condition has failed. */

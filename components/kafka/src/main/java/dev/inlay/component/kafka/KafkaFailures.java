@@ -1,7 +1,7 @@
 package dev.inlay.component.kafka;
 
-import dev.inlay.component.internal.LoginRefusedException;
-import dev.inlay.error.ErrorMessages;
+import dev.inlay.internal.component.LoginRefusedException;
+import dev.inlay.internal.error.ErrorMessages;
 import dev.inlay.internal.failure.BrokerException;
 import org.apache.kafka.common.KafkaException;
 import org.apache.kafka.common.config.ConfigException;

@@ -2,9 +2,9 @@ package dev.inlay.component.kafka;
 
 import dev.inlay.internal.concurrent.Backlog;
 import dev.inlay.internal.concurrent.QueueLimit;
+import dev.inlay.internal.time.BlockingThreads;
+import dev.inlay.internal.time.DetachedScheduler;
 import dev.inlay.pubsub.BrokerMessage;
-import dev.inlay.time.BlockingThreads;
-import dev.inlay.time.internal.DetachedScheduler;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;

@@ -1,7 +1,7 @@
 package dev.inlay.component.kafka;
 
 import dev.inlay.component.kafka.GroupOffsets.Starts;
-import dev.inlay.error.ErrorMessages;
+import dev.inlay.internal.error.ErrorMessages;
 import dev.inlay.time.TimeSource;
 import java.time.Duration;
 import java.time.Instant;

@@ -3,7 +3,7 @@ package dev.inlay.component.kafka;
 import dev.inlay.annotation.InternalApi;
 import dev.inlay.component.ComponentMetadata;
 import dev.inlay.component.InvalidComponentException;
-import dev.inlay.identity.Pem;
+import dev.inlay.internal.identity.Pem;
 import io.netty.handler.ssl.JdkSslContext;
 import io.netty.handler.ssl.SslContextBuilder;
 import io.netty.handler.ssl.SslProvider;

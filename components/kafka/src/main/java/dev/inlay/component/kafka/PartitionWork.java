@@ -1,11 +1,11 @@
 package dev.inlay.component.kafka;
 
-import dev.inlay.error.ErrorMessages;
 import dev.inlay.internal.delivery.AfterFailure;
 import dev.inlay.internal.delivery.DeliveryEngine;
 import dev.inlay.internal.delivery.DeliverySettings;
 import dev.inlay.internal.delivery.EventSource;
 import dev.inlay.internal.delivery.MessagePosition;
+import dev.inlay.internal.error.ErrorMessages;
 import dev.inlay.time.TimeSource;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;

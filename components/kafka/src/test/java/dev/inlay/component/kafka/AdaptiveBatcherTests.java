@@ -2,7 +2,7 @@ package dev.inlay.component.kafka;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.inlay.time.BlockingThreads;
+import dev.inlay.internal.time.BlockingThreads;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;

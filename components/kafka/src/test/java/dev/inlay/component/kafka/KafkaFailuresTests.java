@@ -2,7 +2,7 @@ package dev.inlay.component.kafka;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.inlay.component.internal.Outages;
+import dev.inlay.internal.component.Outages;
 import org.apache.kafka.common.errors.RecordTooLargeException;
 import org.apache.kafka.common.errors.TimeoutException;
 import org.junit.jupiter.api.Test;

@@ -1,10 +1,10 @@
 package dev.inlay.component.kubernetes;
 
 import dev.inlay.crypto.KeyWrapAlgorithm;
-import dev.inlay.crypto.internal.CryptoThreads;
-import dev.inlay.crypto.internal.KeyFiles;
-import dev.inlay.crypto.internal.LocalKey;
-import dev.inlay.crypto.internal.LocalKeyProvider;
+import dev.inlay.internal.crypto.CryptoThreads;
+import dev.inlay.internal.crypto.KeyFiles;
+import dev.inlay.internal.crypto.LocalKey;
+import dev.inlay.internal.crypto.LocalKeyProvider;
 import java.util.Map;
 import reactor.core.publisher.Mono;
 

@@ -29,8 +29,8 @@ public class KubernetesKeysFactory implements ComponentFactory {
         }
         return new KubernetesKeys(
                 new KubernetesSecretStore(
-                        () -> ClusterAccess.inCluster(System::getenv),
-                        access -> new ApiServer(access, context.json(), context.time()),
+                        () -> PodCredentials.inCluster(System::getenv),
+                        access -> new KubernetesApiServer(access, context.json(), context.time()),
                         ""),
                 Objects.requireNonNullElse(context.metadata().find("defaultNamespace"), ""));
     }

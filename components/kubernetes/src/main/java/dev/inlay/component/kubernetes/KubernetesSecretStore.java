@@ -23,17 +23,17 @@ import reactor.core.scheduler.Schedulers;
  */
 final class KubernetesSecretStore implements SecretStore {
 
-    private final Supplier<ClusterAccess> access;
-    private final Function<ClusterAccess, ApiServer> connect;
+    private final Supplier<PodCredentials> access;
+    private final Function<PodCredentials, KubernetesApiServer> connect;
     private final String defaultNamespace;
-    private volatile @Nullable ApiServer server;
+    private volatile @Nullable KubernetesApiServer server;
 
     /**
      * @param access finds the API server; throws {@link InvalidComponentException} outside of a cluster
      * @param defaultNamespace the namespace of requests without one; empty if there is none
      */
     KubernetesSecretStore(
-            Supplier<ClusterAccess> access, Function<ClusterAccess, ApiServer> connect, String defaultNamespace) {
+            Supplier<PodCredentials> access, Function<PodCredentials, KubernetesApiServer> connect, String defaultNamespace) {
         this.access = access;
         this.connect = connect;
         this.defaultNamespace = defaultNamespace;
@@ -42,14 +42,14 @@ final class KubernetesSecretStore implements SecretStore {
     @Override
     public Mono<Void> init() {
         return Mono.fromCallable(() -> {
-                    ClusterAccess found = access.get();
+                    PodCredentials found = access.get();
                     found.check();
-                    ApiServer made = connect.apply(found);
+                    KubernetesApiServer made = connect.apply(found);
                     server = made;
                     return made;
                 })
                 .subscribeOn(Schedulers.boundedElastic())
-                .flatMap(ApiServer::prepare);
+                .flatMap(KubernetesApiServer::prepare);
     }
 
     @Override
@@ -108,13 +108,13 @@ final class KubernetesSecretStore implements SecretStore {
         return "/api/v1/namespaces/" + Names.checked("namespace", namespace) + "/secrets";
     }
 
-    private ApiServer server() {
+    private KubernetesApiServer server() {
         return Objects.requireNonNull(server, "the store has been initialised");
     }
 
     @Override
     public Mono<Void> close() {
-        ApiServer open = server;
+        KubernetesApiServer open = server;
         server = null;
         return open == null ? Mono.empty() : open.close();
     }

@@ -36,8 +36,8 @@ public final class KubernetesSecretStoreFactory implements ComponentFactory {
     public Component create(ComponentContext context) {
         String configured = context.metadata().find("defaultNamespace");
         return new KubernetesSecretStore(
-                () -> ClusterAccess.inCluster(environment),
-                access -> new ApiServer(access, context.json(), context.time()),
+                () -> PodCredentials.inCluster(environment),
+                access -> new KubernetesApiServer(access, context.json(), context.time()),
                 configured == null ? context.app().namespace() : configured);
     }
 }

@@ -1,9 +1,9 @@
 package dev.inlay.component.kubernetes;
 
 import dev.inlay.codec.JsonCodec;
-import dev.inlay.identity.KeyAlgorithm;
-import dev.inlay.identity.SpiffeId;
-import dev.inlay.identity.Svid;
+import dev.inlay.internal.identity.KeyAlgorithm;
+import dev.inlay.internal.identity.SpiffeId;
+import dev.inlay.internal.identity.Svid;
 import dev.inlay.testkit.identity.TestAuthority;
 import dev.inlay.time.TimeSource;
 import io.netty.handler.ssl.SslContextBuilder;
@@ -72,8 +72,8 @@ final class FakeApiServer implements AutoCloseable {
         Map<String, String> environment = Map.of(
                 "KUBERNETES_SERVICE_HOST", "127.0.0.1", "KUBERNETES_SERVICE_PORT", String.valueOf(server.port()));
         return new KubernetesSecretStore(
-                () -> ClusterAccess.of(environment::get, account),
-                access -> new ApiServer(access, JsonCodec.standard(), TimeSource.system()),
+                () -> PodCredentials.of(environment::get, account),
+                access -> new KubernetesApiServer(access, JsonCodec.standard(), TimeSource.system()),
                 namespace);
     }
 

@@ -9,7 +9,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import dev.inlay.component.InvalidComponentException;
 import dev.inlay.crypto.CryptoProvider;
 import dev.inlay.crypto.UnusableKeyException;
-import dev.inlay.identity.Pem;
+import dev.inlay.internal.identity.Pem;
 import dev.inlay.testkit.component.TestManifest;
 import dev.inlay.testkit.crypto.CryptoProviderKit;
 import java.io.IOException;

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.inlay.codec.JsonCodec;
 import dev.inlay.component.InvalidComponentException;
-import dev.inlay.identity.KeyAlgorithm;
+import dev.inlay.internal.identity.KeyAlgorithm;
 import dev.inlay.testkit.identity.TestAuthority;
 import dev.inlay.time.TimeSource;
 import java.io.IOException;
@@ -113,8 +113,8 @@ class KubernetesSecretStoreTests {
     @Test
     void outsideOfAClusterInitFailsWithTheCure() {
         KubernetesSecretStore outside = new KubernetesSecretStore(
-                () -> ClusterAccess.of(name -> null, account),
-                access -> new ApiServer(access, JsonCodec.standard(), TimeSource.system()),
+                () -> PodCredentials.of(name -> null, account),
+                access -> new KubernetesApiServer(access, JsonCodec.standard(), TimeSource.system()),
                 "shop");
 
         assertThatThrownBy(() -> outside.init().block(LIMIT))

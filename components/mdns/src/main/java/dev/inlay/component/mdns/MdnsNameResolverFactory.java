@@ -4,7 +4,7 @@ import dev.inlay.component.Component;
 import dev.inlay.component.ComponentContext;
 import dev.inlay.component.ComponentFactory;
 import dev.inlay.component.MetadataField;
-import dev.inlay.peer.HostAddress;
+import dev.inlay.internal.peer.HostAddress;
 import java.util.List;
 
 /** Creates {@code nameresolution.mdns}: instances in one local network find each other by multicast DNS. */

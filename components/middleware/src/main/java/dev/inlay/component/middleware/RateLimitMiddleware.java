@@ -1,6 +1,6 @@
 package dev.inlay.component.middleware;
 
-import dev.inlay.message.CallerAddress;
+import dev.inlay.internal.message.CallerAddress;
 import dev.inlay.message.InvokeRequest;
 import dev.inlay.message.InvokeResponse;
 import dev.inlay.message.MessageHeaders;
@@ -30,13 +30,13 @@ final class RateLimitMiddleware implements HttpMiddleware {
     public Mono<InvokeResponse> filter(InvokeRequest request, Function<InvokeRequest, Mono<InvokeResponse>> next) {
         return Mono.deferContextual(context -> {
             InetSocketAddress connection = CallerAddress.from(context);
-            String path = RequestPath.decoded(request);
+            String path = ComparedPath.decoded(request);
             String client = ClientAddress.of(request.headers(), connection);
             TokenBuckets.Bucket bucket = buckets.take(client + " " + (path == null ? request.method() : path));
             if (!bucket.accepted()) {
                 request.body().release();
                 return Mono.just(withLimitHeaders(
-                        Responses.text(429, "You have reached maximum request limit."), request, connection, bucket));
+                        MiddlewareResponses.text(429, "You have reached maximum request limit."), request, connection, bucket));
             }
             return next.apply(request).map(answer -> withLimitHeaders(answer, request, connection, bucket));
         });

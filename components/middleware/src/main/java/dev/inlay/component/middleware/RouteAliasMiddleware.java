@@ -14,9 +14,9 @@ import reactor.core.publisher.Mono;
  */
 final class RouteAliasMiddleware implements HttpMiddleware {
 
-    private final List<Route> routes;
+    private final List<RouteAlias> routes;
 
-    RouteAliasMiddleware(List<Route> routes) {
+    RouteAliasMiddleware(List<RouteAlias> routes) {
         this.routes = routes;
     }
 
@@ -26,7 +26,7 @@ final class RouteAliasMiddleware implements HttpMiddleware {
     }
 
     private InvokeRequest replacePath(InvokeRequest request) {
-        String path = RequestPath.decoded(request);
+        String path = ComparedPath.decoded(request);
         if (path == null) {
             return request;
         }

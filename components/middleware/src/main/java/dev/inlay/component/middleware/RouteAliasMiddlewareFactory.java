@@ -41,7 +41,7 @@ public final class RouteAliasMiddlewareFactory implements ComponentFactory {
     @Override
     public HttpMiddleware create(ComponentContext context) {
         return new RouteAliasMiddleware(routes(context).entrySet().stream()
-                .map(route -> Route.of(route.getKey(), route.getValue()))
+                .map(route -> RouteAlias.of(route.getKey(), route.getValue()))
                 .toList());
     }
 

@@ -18,11 +18,11 @@ final class RouterCheckerMiddleware implements HttpMiddleware {
 
     @Override
     public Mono<InvokeResponse> filter(InvokeRequest request, Function<InvokeRequest, Mono<InvokeResponse>> next) {
-        String path = RequestPath.withQuery(request);
+        String path = ComparedPath.withQuery(request);
         if (path != null && rule.matcher(path).find()) {
             return next.apply(request);
         }
         request.body().release();
-        return Mono.just(Responses.text(400, "invalid router"));
+        return Mono.just(MiddlewareResponses.text(400, "invalid router"));
     }
 }

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
 import dev.inlay.component.InvalidComponentException;
-import dev.inlay.message.CallerAddress;
+import dev.inlay.internal.message.CallerAddress;
 import dev.inlay.message.InvokeResponse;
 import dev.inlay.time.TimeSource;
 import java.net.InetSocketAddress;

@@ -1,6 +1,6 @@
 package dev.inlay.component.mongodb;
 
-import dev.inlay.codec.JsonText;
+import dev.inlay.internal.json.JsonText;
 import java.io.ByteArrayOutputStream;
 import java.math.BigDecimal;
 import java.nio.charset.StandardCharsets;

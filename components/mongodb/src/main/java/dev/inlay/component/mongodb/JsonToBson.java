@@ -5,7 +5,7 @@ import com.fasterxml.jackson.core.JsonParser;
 import com.fasterxml.jackson.core.JsonToken;
 import com.fasterxml.jackson.core.StreamReadConstraints;
 import com.fasterxml.jackson.core.StreamReadFeature;
-import dev.inlay.codec.internal.Unicode;
+import dev.inlay.internal.json.Unicode;
 import java.io.IOException;
 import org.bson.BsonBinaryWriter;
 import org.bson.io.BasicOutputBuffer;

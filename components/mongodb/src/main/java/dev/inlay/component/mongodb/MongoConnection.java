@@ -9,7 +9,7 @@ import com.mongodb.reactivestreams.client.MongoCollection;
 import dev.inlay.error.ErrorCode;
 import dev.inlay.internal.concurrent.Limiter;
 import dev.inlay.internal.concurrent.QueueLimit;
-import dev.inlay.time.BlockingThreads;
+import dev.inlay.internal.time.BlockingThreads;
 import dev.inlay.time.TimeSource;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.function.Function;

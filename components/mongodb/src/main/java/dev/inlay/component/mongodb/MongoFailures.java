@@ -14,7 +14,7 @@ import com.mongodb.MongoSocketException;
 import com.mongodb.MongoTimeoutException;
 import dev.inlay.component.InvalidComponentException;
 import dev.inlay.error.ErrorCode;
-import dev.inlay.error.ErrorMessages;
+import dev.inlay.internal.error.ErrorMessages;
 import dev.inlay.state.StateStoreException;
 import dev.inlay.state.StateStoreUnavailableException;
 import java.util.concurrent.RejectedExecutionException;

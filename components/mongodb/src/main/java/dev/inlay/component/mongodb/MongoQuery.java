@@ -4,6 +4,9 @@ import com.mongodb.client.model.Aggregates;
 import com.mongodb.client.model.Filters;
 import dev.inlay.codec.JsonCodec;
 import dev.inlay.error.StateError;
+import dev.inlay.internal.state.QueryScope;
+import dev.inlay.internal.state.QueryTimes;
+import dev.inlay.internal.state.TimeOrder;
 import dev.inlay.state.StateQuery;
 import dev.inlay.state.StateQuery.And;
 import dev.inlay.state.StateQuery.Compare;
@@ -11,9 +14,6 @@ import dev.inlay.state.StateQuery.Filter;
 import dev.inlay.state.StateQuery.In;
 import dev.inlay.state.StateQuery.Or;
 import dev.inlay.state.StateStoreException;
-import dev.inlay.state.internal.QueryScope;
-import dev.inlay.state.internal.QueryTimes;
-import dev.inlay.state.internal.TimeOrder;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
@@ -33,8 +33,8 @@ import org.jspecify.annotations.Nullable;
  */
 record MongoQuery(Bson filter, BsonDocument sort, int offset) {
 
-    private static final Bson ALL = Filters.type(StateDocuments.ID, BsonType.STRING);
-    private static final Bson NONE = Filters.in(StateDocuments.ID, List.of());
+    private static final Bson ALL = Filters.type(MongoDocuments.ID, BsonType.STRING);
+    private static final Bson NONE = Filters.in(MongoDocuments.ID, List.of());
     private static final Pattern ARRAY_INDEX = Pattern.compile("\\.\\d+(\\.|$)");
 
     /** @throws StateStoreException if the query is malformed */
@@ -42,10 +42,10 @@ record MongoQuery(Bson filter, BsonDocument sort, int offset) {
         BsonDocument sort = new BsonDocument();
         query.sort().forEach(each -> sort.putIfAbsent(path(each.key()), new BsonInt32(each.descending() ? -1 : 1)));
         // Otherwise equal values could change their pages.
-        sort.append(StateDocuments.ID, new BsonInt32(1));
+        sort.append(MongoDocuments.ID, new BsonInt32(1));
         Filter filter = query.filter();
         String prefix = QueryScope.keyPrefixOf(query);
-        Bson own = prefix.isEmpty() ? ALL : Filters.regex(StateDocuments.ID, "^" + Pattern.quote(prefix));
+        Bson own = prefix.isEmpty() ? ALL : Filters.regex(MongoDocuments.ID, "^" + Pattern.quote(prefix));
         return new MongoQuery(
                 StateFilters.alive(filter == null ? own : Filters.and(own, condition(filter))),
                 sort,
@@ -64,7 +64,7 @@ record MongoQuery(Bson filter, BsonDocument sort, int offset) {
                 Filters.gte(path, second.time().low()),
                 Filters.lte(path, second.time().high())));
         second.equal().forEach((key, json) -> {
-            RawValue value = JsonToBson.convert(json.getBytes(StandardCharsets.UTF_8), StateDocuments.MAX_SIZE);
+            RawValue value = JsonToBson.convert(json.getBytes(StandardCharsets.UTF_8), MongoDocuments.MAX_SIZE);
             if (value != null) {
                 conditions.add(Filters.eq(path(key), value.decoded()));
             }
@@ -154,12 +154,12 @@ record MongoQuery(Bson filter, BsonDocument sort, int offset) {
                         + "' (expected: names of fields, separated by dots, none of which begins with $)");
             }
         }
-        return StateDocuments.VALUE + "." + key;
+        return MongoDocuments.VALUE + "." + key;
     }
 
     /** Converted as saved values are, so that it equals them. */
     private static BsonValue operand(@Nullable Object value) {
-        RawValue operand = JsonToBson.convert(JsonCodec.standard().encode(value), StateDocuments.MAX_SIZE);
+        RawValue operand = JsonToBson.convert(JsonCodec.standard().encode(value), MongoDocuments.MAX_SIZE);
         if (operand == null) {
             throw malformed("the query compares with a value that MongoDB cannot hold (expected: a text, a number, a"
                     + " boolean, or JSON without names that begin with $)");

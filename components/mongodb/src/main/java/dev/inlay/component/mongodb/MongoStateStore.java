@@ -1,6 +1,6 @@
 package dev.inlay.component.mongodb;
 
-import static dev.inlay.component.mongodb.StateDocuments.ID;
+import static dev.inlay.component.mongodb.MongoDocuments.ID;
 import static dev.inlay.component.mongodb.StateFilters.alive;
 
 import com.mongodb.WriteConcern;
@@ -17,6 +17,9 @@ import dev.inlay.component.ComponentContext;
 import dev.inlay.error.ErrorCode;
 import dev.inlay.error.StateError;
 import dev.inlay.internal.memory.BulkLimits;
+import dev.inlay.internal.state.IndexedStore;
+import dev.inlay.internal.state.TimeOrder;
+import dev.inlay.internal.state.WorkflowIndex;
 import dev.inlay.state.ExpectedValue;
 import dev.inlay.state.StateFeature;
 import dev.inlay.state.StateQuery;
@@ -30,9 +33,6 @@ import dev.inlay.state.StoreGetResult;
 import dev.inlay.state.StoreOperation;
 import dev.inlay.state.StoreSet;
 import dev.inlay.state.StoredValue;
-import dev.inlay.state.internal.IndexedStore;
-import dev.inlay.state.internal.TimeOrder;
-import dev.inlay.state.internal.WorkflowIndex;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Map;
@@ -64,7 +64,7 @@ final class MongoStateStore implements StateStore, IndexedStore {
     private final MongoConnection connection;
 
     /** Transactions of this process that would abort each other wait instead. It only saves work: the server decides. */
-    private final KeyQueues turns = new KeyQueues();
+    private final TasksByKey turns = new TasksByKey();
 
     private volatile boolean hasTransactions;
 
@@ -84,7 +84,7 @@ final class MongoStateStore implements StateStore, IndexedStore {
                         StateError.SAVE,
                         0,
                         collection -> collection.createIndex(
-                                Indexes.ascending(StateDocuments.EXPIRY),
+                                Indexes.ascending(MongoDocuments.EXPIRY),
                                 new IndexOptions().expireAfter(0L, TimeUnit.SECONDS))))
                 .onErrorMap(connection.failures()::atStart)
                 .then();
@@ -150,7 +150,7 @@ final class MongoStateStore implements StateStore, IndexedStore {
     public Mono<StoredValue> get(StoreGet request) {
         return connection.call(StateError.GET, OPERATION_SIZE, collection -> Mono.from(
                         collection.find(alive(StateFilters.key(request.key()))).first())
-                .map(StateDocuments::read));
+                .map(MongoDocuments::read));
     }
 
     @Override
@@ -184,9 +184,9 @@ final class MongoStateStore implements StateStore, IndexedStore {
     }
 
     private static StoreGetResult result(RawBsonDocument document) {
-        String key = StateDocuments.key(document);
+        String key = MongoDocuments.key(document);
         try {
-            return StoreGetResult.found(key, StateDocuments.read(document));
+            return StoreGetResult.found(key, MongoDocuments.read(document));
         } catch (StateStoreException damaged) {
             return StoreGetResult.failed(key, damaged);
         }
@@ -232,7 +232,7 @@ final class MongoStateStore implements StateStore, IndexedStore {
                         .projection(Projections.include(ID))
                         .sort(Sorts.ascending(ID))
                         .limit(PAGE_KEYS))
-                .map(StateDocuments::key)
+                .map(MongoDocuments::key)
                 .collectList());
     }
 

@@ -1,8 +1,8 @@
 package dev.inlay.component.mongodb;
 
 import com.mongodb.client.model.Filters;
+import dev.inlay.internal.state.QueryTimes;
 import dev.inlay.state.StateQuery.Operator;
-import dev.inlay.state.internal.QueryTimes;
 import java.util.ArrayList;
 import java.util.List;
 import org.bson.BsonRegularExpression;

@@ -2,9 +2,9 @@ package dev.inlay.component.mongodb;
 
 import com.mongodb.connection.SslSettings;
 import dev.inlay.component.InvalidComponentException;
-import dev.inlay.error.ErrorMessages;
-import dev.inlay.identity.Pem;
+import dev.inlay.internal.error.ErrorMessages;
 import dev.inlay.internal.file.TextFiles;
+import dev.inlay.internal.identity.Pem;
 import io.netty.handler.ssl.JdkSslContext;
 import io.netty.handler.ssl.SslContextBuilder;
 import io.netty.handler.ssl.SslProvider;

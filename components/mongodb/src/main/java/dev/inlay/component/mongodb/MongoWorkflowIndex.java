@@ -1,6 +1,6 @@
 package dev.inlay.component.mongodb;
 
-import static dev.inlay.component.mongodb.StateDocuments.ID;
+import static dev.inlay.component.mongodb.MongoDocuments.ID;
 
 import com.mongodb.ReadPreference;
 import com.mongodb.WriteConcern;
@@ -18,10 +18,10 @@ import com.mongodb.client.model.WriteModel;
 import com.mongodb.reactivestreams.client.MongoCollection;
 import dev.inlay.error.CommonError;
 import dev.inlay.internal.format.NewerFormatException;
-import dev.inlay.state.internal.IndexUnusableException;
-import dev.inlay.state.internal.WorkflowFilter;
-import dev.inlay.state.internal.WorkflowIndex;
-import dev.inlay.state.internal.WorkflowRow;
+import dev.inlay.internal.state.IndexUnusableException;
+import dev.inlay.internal.state.WorkflowFilter;
+import dev.inlay.internal.state.WorkflowIndex;
+import dev.inlay.internal.state.WorkflowRow;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashMap;

@@ -1,6 +1,6 @@
 package dev.inlay.component.mongodb;
 
-import static dev.inlay.component.mongodb.StateDocuments.ID;
+import static dev.inlay.component.mongodb.MongoDocuments.ID;
 
 import com.mongodb.client.model.Filters;
 import dev.inlay.state.StateStore;

@@ -121,7 +121,7 @@ final class StateTransaction {
     private Mono<Void> check(ClientSession session, ExpectedValue value) {
         return Mono.from(collection.findOneAndUpdate(
                         session, StateFilters.alive(StateFilters.key(value.key())), Updates.inc(CHECKS, 1L)))
-                .filter(document -> value.matches(StateDocuments.read(document)))
+                .filter(document -> value.matches(MongoDocuments.read(document)))
                 .switchIfEmpty(Mono.error(() -> new UnexpectedValueException(value)))
                 .then();
     }

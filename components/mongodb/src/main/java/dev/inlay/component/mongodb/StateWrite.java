@@ -40,12 +40,12 @@ record StateWrite(
         String etag = operation.etag();
         Bson filter = etag == null
                 ? StateFilters.key(key)
-                : StateFilters.alive(Filters.and(StateFilters.key(key), Filters.eq(StateDocuments.ETAG, etag)));
+                : StateFilters.alive(Filters.and(StateFilters.key(key), Filters.eq(MongoDocuments.ETAG, etag)));
         if (!(operation instanceof StoreSet set)) {
             return new StateWrite(new DeleteOneModel<>(filter), etag != null, key, etag);
         }
         boolean isFirst = etag == null && set.concurrency() == Concurrency.FIRST_WRITE;
-        BsonDocument document = StateDocuments.expression(set, UUID.randomUUID().toString());
+        BsonDocument document = MongoDocuments.expression(set, UUID.randomUUID().toString());
         // An insert would fail on an expired document, and end the transaction that it is a part of.
         BsonValue replacement = isFirst
                 ? call(

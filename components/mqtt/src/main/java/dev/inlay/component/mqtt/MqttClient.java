@@ -39,7 +39,7 @@ final class MqttClient {
     private final MqttServer server;
     private final Limiter publications;
 
-    private final Map<String, Session> sessions = new HashMap<>();
+    private final Map<String, MqttSession> sessions = new HashMap<>();
     private @Nullable MqttConnection producer;
     private boolean isClosed;
 
@@ -132,22 +132,22 @@ final class MqttClient {
         if (isClosed) {
             throw MqttConnection.closed();
         }
-        Session last = sessions.get(clientId);
+        MqttSession last = sessions.get(clientId);
         Subscriber joined = last == null ? null : last.join(terms, handler);
         if (joined != null) {
             return joined;
         }
         Mono<Void> previous = last == null ? Mono.empty() : last.close();
         sessions.values().removeIf(session -> !session.isUsable());
-        Session session =
-                new Session(new MqttConnection(server, settings, time, clientId), settings, time, displayName);
+        MqttSession session =
+                new MqttSession(new MqttConnection(server, settings, time, clientId), settings, time, displayName);
         sessions.put(clientId, session);
         return session.open(previous, terms, handler);
     }
 
     Mono<Void> close() {
         return Mono.defer(() -> {
-            List<Session> open;
+            List<MqttSession> open;
             MqttConnection publishing;
             synchronized (this) {
                 isClosed = true;
@@ -157,7 +157,7 @@ final class MqttClient {
                 producer = null;
             }
             publications.close();
-            return Mono.when(open.stream().map(Session::close).toList())
+            return Mono.when(open.stream().map(MqttSession::close).toList())
                     .and(publishing == null ? Mono.empty() : publishing.close());
         });
     }

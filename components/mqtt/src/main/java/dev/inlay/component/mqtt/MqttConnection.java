@@ -10,7 +10,7 @@ import com.hivemq.client.mqtt.mqtt3.exceptions.Mqtt3SubAckException;
 import com.hivemq.client.mqtt.mqtt3.message.connect.connack.Mqtt3ConnAckReturnCode;
 import com.hivemq.client.mqtt.mqtt3.message.publish.Mqtt3Publish;
 import dev.inlay.component.PermanentFailure;
-import dev.inlay.error.ErrorMessages;
+import dev.inlay.internal.error.ErrorMessages;
 import dev.inlay.time.TimeSource;
 import io.reactivex.disposables.CompositeDisposable;
 import java.io.IOException;

@@ -5,7 +5,7 @@ import com.hivemq.client.mqtt.mqtt3.message.publish.Mqtt3Publish;
 import java.util.concurrent.RejectedExecutionException;
 import org.jspecify.annotations.Nullable;
 
-/** A message that a {@link Session} holds. Its fields belong to the lock of the session. */
+/** A message that a {@link MqttSession} holds. Its fields belong to the lock of the session. */
 final class Received {
 
     /** For the objects of the client and of the engine. */

@@ -1,11 +1,11 @@
 package dev.inlay.component.mqtt;
 
 import com.hivemq.client.mqtt.datatypes.MqttTopicFilter;
-import dev.inlay.error.ErrorMessages;
 import dev.inlay.internal.delivery.AfterFailure;
 import dev.inlay.internal.delivery.DeliveryEngine;
 import dev.inlay.internal.delivery.DeliverySettings;
 import dev.inlay.internal.delivery.EventSource;
+import dev.inlay.internal.error.ErrorMessages;
 import dev.inlay.internal.text.BooleanText;
 import dev.inlay.time.TimeSource;
 import java.util.Map;
@@ -47,12 +47,12 @@ final class Subscriber implements EventSource<Received> {
         }
     }
 
-    private final Session session;
+    private final MqttSession session;
     private final Terms terms;
     private final DeliveryEngine<Received> engine;
     private volatile boolean isStopping;
 
-    Subscriber(Session session, Terms terms, Function<Received, Mono<Void>> handler, TimeSource time) {
+    Subscriber(MqttSession session, Terms terms, Function<Received, Mono<Void>> handler, TimeSource time) {
         this.session = session;
         this.terms = terms;
         this.engine = new DeliveryEngine<>(terms.delivery(), this, handler, time, time.scheduler()::schedule);

@@ -2,7 +2,7 @@ package dev.inlay.component.mysql;
 
 import dev.inlay.component.ComponentMetadata;
 import dev.inlay.component.InvalidComponentException;
-import dev.inlay.time.Durations;
+import dev.inlay.internal.time.Durations;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;

@@ -1,7 +1,7 @@
 package dev.inlay.component.mysql;
 
 import dev.inlay.component.InvalidComponentException;
-import dev.inlay.error.ErrorMessages;
+import dev.inlay.internal.error.ErrorMessages;
 import dev.inlay.internal.file.TextFiles;
 import dev.inlay.internal.sql.Session;
 import java.io.IOException;

@@ -1,12 +1,12 @@
 package dev.inlay.component.mysql;
 
-import dev.inlay.error.ErrorMessages;
+import dev.inlay.internal.error.ErrorMessages;
 import dev.inlay.internal.sql.Session;
 import dev.inlay.internal.sql.Work;
+import dev.inlay.internal.state.SqlTransaction;
 import dev.inlay.state.EtagMismatchException;
 import dev.inlay.state.StoreDelete;
 import dev.inlay.state.StoreOperation;
-import dev.inlay.state.internal.SqlTransaction;
 import java.sql.SQLException;
 import java.util.HashSet;
 import java.util.List;

@@ -2,13 +2,13 @@ package dev.inlay.component.mysql;
 
 import dev.inlay.codec.JsonCodec;
 import dev.inlay.component.mysql.MessageChoice.Candidate;
+import dev.inlay.internal.pubsub.sql.GroupChangedException;
+import dev.inlay.internal.pubsub.sql.NewMessage;
+import dev.inlay.internal.pubsub.sql.TakenMessages;
 import dev.inlay.internal.sql.MySqlProbes;
 import dev.inlay.internal.sql.Row;
 import dev.inlay.internal.sql.Session;
 import dev.inlay.pubsub.BrokerMessage;
-import dev.inlay.pubsub.internal.sql.GroupChangedException;
-import dev.inlay.pubsub.internal.sql.NewMessage;
-import dev.inlay.pubsub.internal.sql.Run;
 import java.nio.charset.StandardCharsets;
 import java.sql.SQLException;
 import java.time.Duration;
@@ -43,10 +43,10 @@ record MessageTaker(MessageSchema schema, JsonCodec json, Duration lease) {
 
     private record Listed(boolean isDue, Candidate message) {}
 
-    private record Loaded(int attempts, boolean isDue, Run.Entry entry) {}
+    private record Loaded(int attempts, boolean isDue, TakenMessages.Entry entry) {}
 
     /** See {@link MessageStore#take}. */
-    Collection<Run> take(Session session, int group, String topic, String name, int limit, int messages, long bytes)
+    Collection<TakenMessages> take(Session session, int group, String topic, String name, int limit, int messages, long bytes)
             throws SQLException {
         String lock = "select topic = ? and name = ? from " + schema.groups() + " where id = " + group + " for update";
         if (!Boolean.TRUE.equals(session.queryFirst(lock, row -> row.require(0, Boolean.class), topic, name))) {
@@ -131,7 +131,7 @@ record MessageTaker(MessageSchema schema, JsonCodec json, Duration lease) {
     }
 
     /** A run ends before a message that another member has settled, or is settling, since it was chosen. */
-    private Collection<Run> lease(Session session, int group, String topic, List<List<Candidate>> chosen)
+    private Collection<TakenMessages> lease(Session session, int group, String topic, List<List<Candidate>> chosen)
             throws SQLException {
         if (chosen.isEmpty()) {
             return List.of();
@@ -145,7 +145,7 @@ record MessageTaker(MessageSchema schema, JsonCodec json, Duration lease) {
                                 + MessageSchema.withIds(ids) + " for update skip locked",
                         row -> loaded(topic, row))
                 .forEach(row -> loaded.put(row.entry().id(), row));
-        List<Run> runs = new ArrayList<>();
+        List<TakenMessages> runs = new ArrayList<>();
         for (List<Candidate> run : chosen) {
             List<Loaded> rows = run.stream()
                     .takeWhile(each -> loaded.containsKey(each.id()))
@@ -153,7 +153,7 @@ record MessageTaker(MessageSchema schema, JsonCodec json, Duration lease) {
                     .takeWhile(Loaded::isDue)
                     .toList();
             if (!rows.isEmpty()) {
-                runs.add(new Run(
+                runs.add(new TakenMessages(
                         group,
                         rows.get(0).attempts() + 1,
                         rows.stream().map(Loaded::entry).toList()));
@@ -162,9 +162,9 @@ record MessageTaker(MessageSchema schema, JsonCodec json, Duration lease) {
         if (!runs.isEmpty()) {
             session.update("update " + schema.messagesBy("primary") + " set attempts = attempts + 1, due_at = " + NOW
                     + " + " + lease.toMillis() * 1000
-                    + MessageSchema.withIds(runs.stream().map(Run::id).toList()));
+                    + MessageSchema.withIds(runs.stream().map(TakenMessages::id).toList()));
         }
-        runs.sort(Comparator.comparingLong(Run::id));
+        runs.sort(Comparator.comparingLong(TakenMessages::id));
         return runs;
     }
 
@@ -172,7 +172,7 @@ record MessageTaker(MessageSchema schema, JsonCodec json, Duration lease) {
         return new Loaded(
                 row.require(1, Integer.class),
                 row.require(2, Boolean.class),
-                new Run.Entry(
+                new TakenMessages.Entry(
                         row.require(0, Long.class),
                         row.require(3, Boolean.class),
                         message(topic, row, 5),

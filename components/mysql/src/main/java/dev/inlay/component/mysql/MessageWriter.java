@@ -1,12 +1,12 @@
 package dev.inlay.component.mysql;
 
+import dev.inlay.internal.pubsub.sql.MessageOutcomes;
+import dev.inlay.internal.pubsub.sql.NewMessage;
+import dev.inlay.internal.pubsub.sql.TakenMessages;
 import dev.inlay.internal.sql.MySqlKeys;
 import dev.inlay.internal.sql.MySqlProbes;
 import dev.inlay.internal.sql.Session;
 import dev.inlay.internal.sql.Work;
-import dev.inlay.pubsub.internal.sql.NewMessage;
-import dev.inlay.pubsub.internal.sql.Run;
-import dev.inlay.pubsub.internal.sql.Settlement;
 import java.nio.charset.StandardCharsets;
 import java.sql.SQLException;
 import java.time.Duration;
@@ -109,11 +109,11 @@ record MessageWriter(MessageSchema schema) {
      * To be called in a transaction, so that a lane is never free while its mark moves to a later message. A message is only changed if
      * nobody has taken it since.
      */
-    long settle(Session session, List<Settlement> settlements) throws SQLException {
+    long settle(Session session, List<MessageOutcomes> settlements) throws SQLException {
         Map<Long, Version> present = new HashMap<>();
         List<Long> ids = settlements.stream()
                 .flatMap(each -> each.run().entries().stream().limit(each.done() + 1L))
-                .map(Run.Entry::id)
+                .map(TakenMessages.Entry::id)
                 .toList();
         session.queryWhile(
                 "select id, attempts, nonce from " + schema.messagesBy("primary") + MessageSchema.withIds(ids)
@@ -126,8 +126,8 @@ record MessageWriter(MessageSchema schema) {
                 });
         List<Long> done = new ArrayList<>();
         Map<Long, Duration> pauses = new HashMap<>();
-        for (Settlement each : settlements) {
-            Run run = each.run();
+        for (MessageOutcomes each : settlements) {
+            TakenMessages run = each.run();
             for (int index = 0; index < each.done(); index++) {
                 if (isUnchanged(run, index, present)) {
                     done.add(run.entries().get(index).id());
@@ -142,8 +142,8 @@ record MessageWriter(MessageSchema schema) {
         return delete(session, done, "") + postpone(session, pauses);
     }
 
-    private static boolean isUnchanged(Run run, int index, Map<Long, Version> present) {
-        Run.Entry entry = run.entries().get(index);
+    private static boolean isUnchanged(TakenMessages run, int index, Map<Long, Version> present) {
+        TakenMessages.Entry entry = run.entries().get(index);
         return new Version(run.attempt(index), entry.fingerprint()).equals(present.get(entry.id()));
     }
 

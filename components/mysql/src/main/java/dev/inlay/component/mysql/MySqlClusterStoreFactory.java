@@ -1,10 +1,10 @@
 package dev.inlay.component.mysql;
 
-import dev.inlay.cluster.internal.sql.SqlClusterStore;
 import dev.inlay.component.Component;
 import dev.inlay.component.ComponentContext;
 import dev.inlay.component.ComponentFactory;
 import dev.inlay.component.MetadataField;
+import dev.inlay.internal.cluster.sql.SqlClusterStore;
 import dev.inlay.internal.sql.ApplicationConnections;
 import dev.inlay.internal.sql.Database;
 import java.util.List;

@@ -5,7 +5,7 @@ import dev.inlay.component.InvalidComponentException;
 import dev.inlay.internal.sql.Connector;
 import dev.inlay.internal.sql.MySqlProbes;
 import dev.inlay.internal.sql.Session;
-import dev.inlay.time.Durations;
+import dev.inlay.internal.time.Durations;
 import java.sql.SQLException;
 import java.sql.SQLTimeoutException;
 import java.time.Duration;

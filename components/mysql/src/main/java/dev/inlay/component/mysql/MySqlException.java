@@ -2,8 +2,8 @@ package dev.inlay.component.mysql;
 
 import dev.inlay.component.PermanentFailure;
 import dev.inlay.error.CommonError;
-import dev.inlay.error.ErrorMessages;
 import dev.inlay.error.InlayException;
+import dev.inlay.internal.error.ErrorMessages;
 import dev.inlay.internal.sql.Connector.Fault;
 import dev.inlay.internal.sql.ForeignTableException;
 import dev.inlay.internal.sql.MySqlProbes;

@@ -4,8 +4,8 @@ import dev.inlay.component.Component;
 import dev.inlay.component.ComponentContext;
 import dev.inlay.component.ComponentFactory;
 import dev.inlay.component.MetadataField;
+import dev.inlay.internal.lock.SqlLockStore;
 import dev.inlay.internal.sql.ApplicationConnections;
-import dev.inlay.lock.internal.SqlLockStore;
 import java.util.List;
 import java.util.function.Supplier;
 

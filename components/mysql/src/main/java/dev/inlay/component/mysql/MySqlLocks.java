@@ -1,12 +1,12 @@
 package dev.inlay.component.mysql;
 
+import dev.inlay.internal.lock.LockStatements;
 import dev.inlay.internal.sql.MySqlKeys;
 import dev.inlay.internal.sql.MySqlProbes;
 import dev.inlay.internal.sql.MySqlRows;
 import dev.inlay.internal.sql.Session;
 import dev.inlay.internal.sql.SqlFormat;
 import dev.inlay.lock.UnlockStatus;
-import dev.inlay.lock.internal.LockStatements;
 import java.sql.SQLException;
 import java.util.List;
 import org.jspecify.annotations.Nullable;

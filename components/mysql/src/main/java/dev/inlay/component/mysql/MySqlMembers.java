@@ -1,16 +1,16 @@
 package dev.inlay.component.mysql;
 
-import dev.inlay.cluster.internal.MemberStore.Acknowledgement;
-import dev.inlay.cluster.internal.MemberStore.Renewal;
-import dev.inlay.cluster.internal.sql.MailboxStatements;
-import dev.inlay.cluster.internal.sql.MemberStatements;
+import dev.inlay.internal.cluster.MemberStore.Acknowledgement;
+import dev.inlay.internal.cluster.MemberStore.Renewal;
+import dev.inlay.internal.cluster.sql.MailboxStatements;
+import dev.inlay.internal.cluster.sql.MemberStatements;
+import dev.inlay.internal.job.store.sql.JobTables;
 import dev.inlay.internal.sql.MySqlKeys;
 import dev.inlay.internal.sql.MySqlProbes;
 import dev.inlay.internal.sql.Session;
 import dev.inlay.internal.sql.SqlFormat;
 import dev.inlay.internal.sql.SqlProduct;
 import dev.inlay.internal.sql.Work;
-import dev.inlay.job.internal.sql.JobTables;
 import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.List;

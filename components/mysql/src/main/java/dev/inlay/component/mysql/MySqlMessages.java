@@ -3,16 +3,16 @@ package dev.inlay.component.mysql;
 import dev.inlay.codec.JsonCodec;
 import dev.inlay.internal.concurrent.RolledBackException;
 import dev.inlay.internal.deadletter.OwnDeadLetters.Usage;
+import dev.inlay.internal.pubsub.sql.BrokerSettings;
+import dev.inlay.internal.pubsub.sql.GroupRows;
+import dev.inlay.internal.pubsub.sql.MessageOutcomes;
+import dev.inlay.internal.pubsub.sql.MessageStore;
+import dev.inlay.internal.pubsub.sql.NewMessage;
+import dev.inlay.internal.pubsub.sql.SqlBroker;
+import dev.inlay.internal.pubsub.sql.TakenMessages;
 import dev.inlay.internal.sql.Database;
 import dev.inlay.internal.sql.MySqlKeys;
 import dev.inlay.internal.sql.MySqlProbes;
-import dev.inlay.pubsub.internal.sql.BrokerSettings;
-import dev.inlay.pubsub.internal.sql.GroupRows;
-import dev.inlay.pubsub.internal.sql.MessageStore;
-import dev.inlay.pubsub.internal.sql.NewMessage;
-import dev.inlay.pubsub.internal.sql.Run;
-import dev.inlay.pubsub.internal.sql.Settlement;
-import dev.inlay.pubsub.internal.sql.SqlBroker;
 import dev.inlay.time.TimeSource;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -134,12 +134,12 @@ final class MySqlMessages implements MessageStore {
     }
 
     @Override
-    public Mono<Collection<Run>> take(int group, String topic, String name, int limit, int messages, long bytes) {
+    public Mono<Collection<TakenMessages>> take(int group, String topic, String name, int limit, int messages, long bytes) {
         return database.transaction(0, session -> taker.take(session, group, topic, name, limit, messages, bytes));
     }
 
     @Override
-    public Mono<Void> settle(List<Settlement> settlements) {
+    public Mono<Void> settle(List<MessageOutcomes> settlements) {
         return database.transaction(0, session -> writer.settle(session, settlements))
                 .then();
     }

@@ -1,7 +1,7 @@
 package dev.inlay.component.mysql;
 
 import dev.inlay.component.InvalidComponentException;
-import dev.inlay.error.ErrorMessages;
+import dev.inlay.internal.error.ErrorMessages;
 import dev.inlay.internal.format.NewerFormatException;
 import dev.inlay.internal.sql.BlockingMigrator;
 import dev.inlay.internal.sql.ConnectionPool;

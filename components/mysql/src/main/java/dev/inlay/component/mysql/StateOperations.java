@@ -1,8 +1,8 @@
 package dev.inlay.component.mysql;
 
 import dev.inlay.error.ErrorCode;
-import dev.inlay.error.ErrorMessages;
 import dev.inlay.error.StateError;
+import dev.inlay.internal.error.ErrorMessages;
 import dev.inlay.internal.sql.Work;
 import dev.inlay.state.ExpectedValue;
 import dev.inlay.state.StateFeature;

@@ -1,7 +1,7 @@
 package dev.inlay.component.mysql;
 
-import dev.inlay.codec.internal.Unicode;
 import dev.inlay.internal.concurrent.Batcher;
+import dev.inlay.internal.json.Unicode;
 import dev.inlay.internal.sql.Database;
 import java.util.List;
 import java.util.Map;

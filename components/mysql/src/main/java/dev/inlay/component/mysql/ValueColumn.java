@@ -2,7 +2,7 @@ package dev.inlay.component.mysql;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import dev.inlay.codec.JsonText;
+import dev.inlay.internal.json.JsonText;
 import dev.inlay.state.StateValue;
 import java.util.Base64;
 

@@ -21,7 +21,7 @@ import dev.inlay.conversation.ConversationMessage.Role;
 import dev.inlay.conversation.ConversationRequest;
 import dev.inlay.conversation.ConversationTool;
 import dev.inlay.conversation.ToolCall;
-import dev.inlay.conversation.internal.service.JsonObjects;
+import dev.inlay.internal.conversation.JsonObjects;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;

@@ -4,7 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.inlay.component.ComponentMetadata;
 import dev.inlay.component.InvalidComponentException;
-import dev.inlay.conversation.internal.service.ModelSettings;
+import dev.inlay.internal.conversation.ModelSettings;
 import java.net.URI;
 import java.net.URLEncoder;
 import java.util.List;

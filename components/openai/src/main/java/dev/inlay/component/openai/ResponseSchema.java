@@ -1,6 +1,6 @@
 package dev.inlay.component.openai;
 
-import dev.inlay.conversation.internal.service.JsonObjects;
+import dev.inlay.internal.conversation.JsonObjects;
 import java.util.Map;
 import java.util.Objects;
 

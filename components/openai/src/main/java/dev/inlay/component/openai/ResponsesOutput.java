@@ -4,7 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import dev.inlay.conversation.ConversationResponse;
 import dev.inlay.conversation.TokenUsage;
 import dev.inlay.conversation.ToolCall;
-import dev.inlay.conversation.internal.service.CutOffCalls;
+import dev.inlay.internal.network.conversation.CutOffCalls;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;

@@ -5,7 +5,7 @@ import dev.inlay.conversation.ConversationMessage.Role;
 import dev.inlay.conversation.ConversationRequest;
 import dev.inlay.conversation.ConversationTool;
 import dev.inlay.conversation.ToolCall;
-import dev.inlay.conversation.internal.service.JsonObjects;
+import dev.inlay.internal.conversation.JsonObjects;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
 import java.util.LinkedHashMap;

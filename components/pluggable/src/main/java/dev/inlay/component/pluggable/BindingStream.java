@@ -3,7 +3,7 @@ package dev.inlay.component.pluggable;
 import com.google.protobuf.UnsafeByteOperations;
 import dev.inlay.binding.BindingEvent;
 import dev.inlay.binding.InputBinding;
-import dev.inlay.error.ErrorMessages;
+import dev.inlay.internal.error.ErrorMessages;
 import dev.inlay.protocol.components.v1.AckResponseError;
 import dev.inlay.protocol.components.v1.InputBindingGrpc;
 import dev.inlay.protocol.components.v1.ReadRequest;

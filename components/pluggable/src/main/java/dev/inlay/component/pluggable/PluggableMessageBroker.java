@@ -2,7 +2,7 @@ package dev.inlay.component.pluggable;
 
 import com.google.protobuf.UnsafeByteOperations;
 import dev.inlay.component.ComponentContext;
-import dev.inlay.grpc.ReactiveCalls;
+import dev.inlay.internal.network.grpc.ReactiveCalls;
 import dev.inlay.protocol.components.v1.FeaturesRequest;
 import dev.inlay.protocol.components.v1.PubSubGrpc;
 import dev.inlay.protocol.components.v1.PubSubInitRequest;

@@ -1,7 +1,7 @@
 package dev.inlay.component.pluggable;
 
 import dev.inlay.component.ComponentContext;
-import dev.inlay.grpc.ReactiveCalls;
+import dev.inlay.internal.network.grpc.ReactiveCalls;
 import dev.inlay.protocol.components.v1.BulkGetSecretRequest;
 import dev.inlay.protocol.components.v1.BulkGetSecretResponse;
 import dev.inlay.protocol.components.v1.GetSecretRequest;

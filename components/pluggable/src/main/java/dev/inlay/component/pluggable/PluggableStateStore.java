@@ -1,7 +1,7 @@
 package dev.inlay.component.pluggable;
 
 import dev.inlay.component.ComponentContext;
-import dev.inlay.grpc.ReactiveCalls;
+import dev.inlay.internal.network.grpc.ReactiveCalls;
 import dev.inlay.protocol.components.v1.BulkDeleteRequest;
 import dev.inlay.protocol.components.v1.BulkGetRequest;
 import dev.inlay.protocol.components.v1.BulkGetRequestOptions;
@@ -93,20 +93,20 @@ final class PluggableStateStore extends PluggableComponent implements StateStore
 
     @Override
     public Mono<StoredValue> get(StoreGet request) {
-        return call(StateStoreGrpc.getGetMethod(), StateMessages.get(request))
-                .flatMap(response -> Mono.justOrEmpty(StateMessages.value(response)));
+        return call(StateStoreGrpc.getGetMethod(), PluggableStateMessages.get(request))
+                .flatMap(response -> Mono.justOrEmpty(PluggableStateMessages.value(response)));
     }
 
     @Override
     public Mono<Void> set(StoreSet request) {
-        return call(StateStoreGrpc.getSetMethod(), StateMessages.set(request))
+        return call(StateStoreGrpc.getSetMethod(), PluggableStateMessages.set(request))
                 .onErrorMap(failure -> StateFailures.of(failure, List.of(request)))
                 .then();
     }
 
     @Override
     public Mono<Void> delete(StoreDelete request) {
-        return call(StateStoreGrpc.getDeleteMethod(), StateMessages.delete(request))
+        return call(StateStoreGrpc.getDeleteMethod(), PluggableStateMessages.delete(request))
                 .onErrorMap(failure -> StateFailures.of(failure, List.of(request)))
                 .then();
     }
@@ -118,10 +118,10 @@ final class PluggableStateStore extends PluggableComponent implements StateStore
         }
         BulkGetRequest.Builder request = BulkGetRequest.newBuilder()
                 .setOptions(BulkGetRequestOptions.newBuilder().setParallelism(parallelism));
-        requests.forEach(each -> request.addItems(StateMessages.get(each)));
+        requests.forEach(each -> request.addItems(PluggableStateMessages.get(each)));
         return call(StateStoreGrpc.getBulkGetMethod(), request.build())
                 .flatMapIterable(BulkGetResponse::getItemsList)
-                .mapNotNull(StateMessages::result);
+                .mapNotNull(PluggableStateMessages::result);
     }
 
     /**
@@ -138,11 +138,11 @@ final class PluggableStateStore extends PluggableComponent implements StateStore
             return apply(operations.get(0));
         } else if (operations.stream().allMatch(StoreSet.class::isInstance)) {
             BulkSetRequest.Builder request = BulkSetRequest.newBuilder();
-            operations.forEach(operation -> request.addItems(StateMessages.set((StoreSet) operation)));
+            operations.forEach(operation -> request.addItems(PluggableStateMessages.set((StoreSet) operation)));
             return call(StateStoreGrpc.getBulkSetMethod(), request.build()).then();
         } else if (operations.stream().allMatch(StoreDelete.class::isInstance)) {
             BulkDeleteRequest.Builder request = BulkDeleteRequest.newBuilder();
-            operations.forEach(operation -> request.addItems(StateMessages.delete((StoreDelete) operation)));
+            operations.forEach(operation -> request.addItems(PluggableStateMessages.delete((StoreDelete) operation)));
             return call(StateStoreGrpc.getBulkDeleteMethod(), request.build())
                     .then()
                     .onErrorResume(StateFailures::isOfAbsentKeys, failure -> Mono.empty());
@@ -162,7 +162,7 @@ final class PluggableStateStore extends PluggableComponent implements StateStore
     @Override
     public Mono<Void> transact(List<StoreOperation> operations) {
         TransactionalStateRequest.Builder request = TransactionalStateRequest.newBuilder();
-        operations.forEach(operation -> request.addOperations(StateMessages.operation(operation)));
+        operations.forEach(operation -> request.addOperations(PluggableStateMessages.operation(operation)));
         return limit().flatMap(limit -> operations.size() > limit
                         ? Mono.error(StateStoreException.tooManyOperations(context.name(), operations.size(), limit))
                         : call(TransactionalStateStoreGrpc.getTransactMethod(), request.build()))

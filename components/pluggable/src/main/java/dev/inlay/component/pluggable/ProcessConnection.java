@@ -1,7 +1,7 @@
 package dev.inlay.component.pluggable;
 
 import dev.inlay.component.pluggable.ComponentSocket.Creation;
-import dev.inlay.grpc.ReactiveCalls;
+import dev.inlay.internal.network.grpc.ReactiveCalls;
 import dev.inlay.protocol.components.v1.PingRequest;
 import dev.inlay.protocol.components.v1.PingResponse;
 import io.grpc.Channel;

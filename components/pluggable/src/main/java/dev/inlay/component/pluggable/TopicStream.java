@@ -1,6 +1,6 @@
 package dev.inlay.component.pluggable;
 
-import dev.inlay.error.ErrorMessages;
+import dev.inlay.internal.error.ErrorMessages;
 import dev.inlay.protocol.components.v1.AckMessageError;
 import dev.inlay.protocol.components.v1.PubSubGrpc;
 import dev.inlay.protocol.components.v1.PullMessagesRequest;

@@ -114,7 +114,7 @@ record BindingStatement(String sql, ScriptText text, JsonParameters parameters) 
 
     private static long read(ResultSet result, Consumer<byte[]> rows) throws SQLException {
         return Session.readInParts(result, () -> {
-            byte[] row = JsonValues.of(result);
+            byte[] row = RowJson.of(result);
             rows.accept(row);
             return row.length;
         });

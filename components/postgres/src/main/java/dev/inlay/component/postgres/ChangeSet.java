@@ -29,7 +29,7 @@ final class ChangeSet {
 
     private static final StateValue NO_VALUE = StateValue.raw(new byte[0]);
 
-    private final StateLayout layout;
+    private final ValueLayout layout;
     private final List<Check> checks = new ArrayList<>();
     private final Set<String> checkedKeys = new HashSet<>();
     private final Map<String, Write> writes = new LinkedHashMap<>();
@@ -70,7 +70,7 @@ final class ChangeSet {
     private record Write(int number, Effect effect, StateValue value, long ttl) {}
 
     /** @throws dev.inlay.state.InvalidEtagException if an ETag is malformed */
-    ChangeSet(StateLayout layout, List<Change> changes) {
+    ChangeSet(ValueLayout layout, List<Change> changes) {
         this.layout = layout;
         for (int number = 0; number < changes.size(); number++) {
             Change change = changes.get(number);

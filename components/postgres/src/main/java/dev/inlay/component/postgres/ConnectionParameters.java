@@ -1,8 +1,8 @@
 package dev.inlay.component.postgres;
 
 import dev.inlay.component.InvalidComponentException;
-import dev.inlay.component.internal.ConnectionStringException;
 import dev.inlay.component.postgres.internal.JdbcDriver;
+import dev.inlay.internal.component.ConnectionStringException;
 import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;

@@ -1,7 +1,7 @@
 package dev.inlay.component.postgres;
 
 import dev.inlay.component.InvalidComponentException;
-import dev.inlay.component.internal.PostgresUrl;
+import dev.inlay.internal.component.PostgresUrl;
 import java.net.URL;
 import java.net.URLDecoder;
 import java.nio.charset.StandardCharsets;

@@ -10,10 +10,10 @@ import reactor.core.publisher.Mono;
 /** A {@link PostgresStateStore} for one call in a transaction of the application. It is neither initialized nor closed. */
 final class JoinedStateStore extends StateOperations {
 
-    private final CallerConnection caller;
+    private final JoinedConnection caller;
     private final StateWriter writer;
 
-    JoinedStateStore(StateTable table, StateStatements statements, CallerConnection caller) {
+    JoinedStateStore(StateTable table, StateStatements statements, JoinedConnection caller) {
         super(table, statements);
         this.caller = caller;
         this.writer = new StateWriter(caller, StateWriter.Locking.IN_CALLERS_TRANSACTION, table.layout(), statements);

@@ -3,7 +3,7 @@ package dev.inlay.component.postgres;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.inlay.binding.BindingException;
-import dev.inlay.codec.JsonText;
+import dev.inlay.internal.json.JsonText;
 import java.math.BigDecimal;
 import java.util.List;
 import java.util.StringJoiner;

@@ -3,7 +3,7 @@ package dev.inlay.component.postgres;
 import dev.inlay.internal.sql.VacuumWatch;
 
 /**
- * The statements for the tables of {@link Schema}. All times are those of the server.
+ * The statements for the tables of {@link BrokerSchema}. All times are those of the server.
  *
  * <p>Statistics say nothing about tables that are empty most of the time and then full. So the statements are written in such a way that the
  * server can only go from the few rows that it knows to the others, by an index: with arrays and {@code lateral} instead of joins.
@@ -159,7 +159,7 @@ record MessageStatements(
               select ctid from :messages where expires_at <= now() and (due_at is null or due_at <= now())
               for update skip locked))""";
 
-    static MessageStatements of(Schema schema) {
+    static MessageStatements of(BrokerSchema schema) {
         return new MessageStatements(
                 in(schema, INSERT),
                 in(schema, INSERT_FOR_GROUP),
@@ -185,7 +185,7 @@ record MessageStatements(
         return "(select case when " + VacuumWatch.SERVER + " = $9 then " + parameter + "::bigint else 0 end)";
     }
 
-    private static String in(Schema schema, String statement) {
+    private static String in(BrokerSchema schema, String statement) {
         return statement
                 .replace(":size", "octet_length(data) + octet_length(metadata) as size")
                 .replace(":groups", schema.groups())

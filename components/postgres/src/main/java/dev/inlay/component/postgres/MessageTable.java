@@ -2,22 +2,22 @@ package dev.inlay.component.postgres;
 
 import dev.inlay.codec.JsonCodec;
 import dev.inlay.internal.deadletter.OwnDeadLetters.Usage;
+import dev.inlay.internal.pubsub.sql.BrokerSettings;
+import dev.inlay.internal.pubsub.sql.GroupChangedException;
+import dev.inlay.internal.pubsub.sql.GroupRows;
+import dev.inlay.internal.pubsub.sql.MessageOutcomes;
+import dev.inlay.internal.pubsub.sql.MessageStore;
+import dev.inlay.internal.pubsub.sql.NewMessage;
+import dev.inlay.internal.pubsub.sql.SqlBroker;
+import dev.inlay.internal.pubsub.sql.TakenMessages;
+import dev.inlay.internal.pubsub.sql.TakenMessages.Entry;
 import dev.inlay.internal.sql.Database;
 import dev.inlay.internal.sql.Row;
 import dev.inlay.internal.sql.VacuumSettings;
 import dev.inlay.internal.sql.VacuumWatch;
 import dev.inlay.internal.text.Sha256;
+import dev.inlay.internal.time.Sessions;
 import dev.inlay.pubsub.BrokerMessage;
-import dev.inlay.pubsub.internal.sql.BrokerSettings;
-import dev.inlay.pubsub.internal.sql.GroupChangedException;
-import dev.inlay.pubsub.internal.sql.GroupRows;
-import dev.inlay.pubsub.internal.sql.MessageStore;
-import dev.inlay.pubsub.internal.sql.NewMessage;
-import dev.inlay.pubsub.internal.sql.Run;
-import dev.inlay.pubsub.internal.sql.Run.Entry;
-import dev.inlay.pubsub.internal.sql.Settlement;
-import dev.inlay.pubsub.internal.sql.SqlBroker;
-import dev.inlay.time.Sessions;
 import dev.inlay.time.TimeSource;
 import java.nio.ByteBuffer;
 import java.time.Duration;
@@ -60,7 +60,7 @@ final class MessageTable implements MessageStore {
             "jit", "off");
 
     private final Server server;
-    private final Schema schema;
+    private final BrokerSchema schema;
     private final Database database;
     private final MessageStatements sql;
     private final GroupRows groups;
@@ -69,7 +69,7 @@ final class MessageTable implements MessageStore {
     private final Duration lease;
     private final TimeSource time;
 
-    MessageTable(Server server, Schema schema, JsonCodec json, BrokerSettings settings) {
+    MessageTable(Server server, BrokerSchema schema, JsonCodec json, BrokerSettings settings) {
         this.server = server;
         this.schema = schema;
         this.database = server.database(PLANS);
@@ -148,7 +148,7 @@ final class MessageTable implements MessageStore {
     }
 
     @Override
-    public Mono<Collection<Run>> take(int group, String topic, String name, int limit, int messages, long bytes) {
+    public Mono<Collection<TakenMessages>> take(int group, String topic, String name, int limit, int messages, long bytes) {
         List<Object> parameters = new ArrayList<>(List.of(
                 group, limit, seconds(lease), ThreadLocalRandom.current().nextInt(), messages, bytes, topic, name));
         String statement = sql.take();
@@ -183,12 +183,12 @@ final class MessageTable implements MessageStore {
 
     private record TakenRow(long first, int attempts, Entry entry) {}
 
-    private static Collection<Run> runs(int group, List<TakenRow> rows) {
-        Map<Long, Run> runs = new LinkedHashMap<>();
+    private static Collection<TakenMessages> runs(int group, List<TakenRow> rows) {
+        Map<Long, TakenMessages> runs = new LinkedHashMap<>();
         rows.stream()
                 .sorted(Comparator.comparingLong(row -> row.entry().id()))
                 .forEach(row -> runs.computeIfAbsent(
-                                row.first(), first -> new Run(group, row.attempts(), new ArrayList<>()))
+                                row.first(), first -> new TakenMessages(group, row.attempts(), new ArrayList<>()))
                         .entries()
                         .add(row.entry()));
         return runs.values();
@@ -199,7 +199,7 @@ final class MessageTable implements MessageStore {
     }
 
     @Override
-    public Mono<Void> settle(List<Settlement> settlements) {
+    public Mono<Void> settle(List<MessageOutcomes> settlements) {
         List<Settled> done = settlements.stream()
                 .flatMap(each -> IntStream.range(0, each.done()).mapToObj(index -> Settled.of(each, index)))
                 .toList();
@@ -216,8 +216,8 @@ final class MessageTable implements MessageStore {
     /** A message, which is only changed if its number of attempts is still the same. */
     private record Settled(int group, long id, int attempts, long digest, double pause) {
 
-        static Settled of(Settlement settlement, int index) {
-            Run run = settlement.run();
+        static Settled of(MessageOutcomes settlement, int index) {
+            TakenMessages run = settlement.run();
             Duration pause = settlement.nextAfter();
             Entry entry = run.entries().get(index);
             return new Settled(

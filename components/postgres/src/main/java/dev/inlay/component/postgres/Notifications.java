@@ -3,7 +3,7 @@ package dev.inlay.component.postgres;
 import com.fasterxml.jackson.core.JsonFactory;
 import com.fasterxml.jackson.core.JsonParser;
 import com.fasterxml.jackson.core.JsonToken;
-import dev.inlay.configuration.internal.Items;
+import dev.inlay.internal.configuration.ConfigurationItems;
 import dev.inlay.time.TimeSource;
 import java.io.IOException;
 import java.util.HashMap;
@@ -133,7 +133,7 @@ final class Notifications {
         }
 
         void start() {
-            Flux<String> comparisons = Mono.delay(Items.COMPARISON_INTERVAL, time.scheduler())
+            Flux<String> comparisons = Mono.delay(ConfigurationItems.COMPARISON_INTERVAL, time.scheduler())
                     .filter(tick -> isListening)
                     .map(tick -> "")
                     .repeat();

@@ -4,9 +4,9 @@ import dev.inlay.component.Component;
 import dev.inlay.component.ComponentContext;
 import dev.inlay.component.ComponentFactory;
 import dev.inlay.component.MetadataField;
+import dev.inlay.internal.pubsub.sql.BrokerSettings;
+import dev.inlay.internal.pubsub.sql.SqlBroker;
 import dev.inlay.internal.sql.ApplicationDatabase;
-import dev.inlay.pubsub.internal.sql.BrokerSettings;
-import dev.inlay.pubsub.internal.sql.SqlBroker;
 import java.util.List;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
@@ -40,7 +40,7 @@ public final class PostgresBrokerFactory implements ComponentFactory {
 
     @Override
     public Component create(ComponentContext context) {
-        Schema schema = Schema.withPrefix(
+        BrokerSchema schema = BrokerSchema.withPrefix(
                 TablePrefix.of(context.metadata(), "pubsub_messages_new", "pubsub_messages_new_by_lane"));
         BrokerSettings settings = BrokerSettings.of(context);
         Server server = servers.shared(context, schema.version());

@@ -1,11 +1,11 @@
 package dev.inlay.component.postgres;
 
 import dev.inlay.annotation.InternalApi;
-import dev.inlay.cluster.internal.sql.SqlClusterStore;
 import dev.inlay.component.Component;
 import dev.inlay.component.ComponentContext;
 import dev.inlay.component.ComponentFactory;
 import dev.inlay.component.MetadataField;
+import dev.inlay.internal.cluster.sql.SqlClusterStore;
 import dev.inlay.internal.sql.ApplicationDatabase;
 import java.util.HashMap;
 import java.util.List;

@@ -3,8 +3,8 @@ package dev.inlay.component.postgres;
 import dev.inlay.component.InvalidComponentException;
 import dev.inlay.configuration.ConfigurationItem;
 import dev.inlay.configuration.ConfigurationStore;
-import dev.inlay.configuration.internal.Items;
-import dev.inlay.error.ErrorMessages;
+import dev.inlay.internal.configuration.ConfigurationItems;
+import dev.inlay.internal.error.ErrorMessages;
 import dev.inlay.internal.sql.Database;
 import dev.inlay.internal.sql.Row;
 import java.util.HashMap;
@@ -66,7 +66,7 @@ final class PostgresConfigurationStore implements ConfigurationStore {
     public Mono<Map<String, ConfigurationItem>> get(Set<String> keys, Map<String, String> metadata) {
         // In a transaction, so that the limit of the items ends the reading.
         return database.transaction(keys.stream().mapToLong(String::length).sum(), session -> {
-            Items items = new Items();
+            ConfigurationItems items = new ConfigurationItems();
             ToLongFunction<Row> collect = row -> {
                 Map.Entry<String, ConfigurationItem> item = item(row);
                 items.put(item.getKey(), item.getValue());

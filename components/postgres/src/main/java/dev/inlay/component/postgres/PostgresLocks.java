@@ -1,10 +1,10 @@
 package dev.inlay.component.postgres;
 
+import dev.inlay.internal.lock.LockStatements;
 import dev.inlay.internal.sql.Session;
 import dev.inlay.internal.sql.SqlFormat;
 import dev.inlay.internal.sql.VersionMark;
 import dev.inlay.lock.UnlockStatus;
-import dev.inlay.lock.internal.LockStatements;
 import java.sql.SQLException;
 import java.util.List;
 import org.jspecify.annotations.Nullable;

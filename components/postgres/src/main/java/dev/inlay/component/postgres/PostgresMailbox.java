@@ -1,6 +1,6 @@
 package dev.inlay.component.postgres;
 
-import dev.inlay.cluster.internal.sql.MailboxStatements;
+import dev.inlay.internal.cluster.sql.MailboxStatements;
 import dev.inlay.internal.sql.Row;
 import dev.inlay.internal.sql.Session;
 import dev.inlay.internal.sql.SqlFormat;

@@ -1,16 +1,16 @@
 package dev.inlay.component.postgres;
 
-import dev.inlay.cluster.internal.MemberStore.Acknowledgement;
-import dev.inlay.cluster.internal.MemberStore.Renewal;
-import dev.inlay.cluster.internal.sql.MailboxStatements;
-import dev.inlay.cluster.internal.sql.MemberStatements;
+import dev.inlay.internal.cluster.MemberStore.Acknowledgement;
+import dev.inlay.internal.cluster.MemberStore.Renewal;
+import dev.inlay.internal.cluster.sql.MailboxStatements;
+import dev.inlay.internal.cluster.sql.MemberStatements;
+import dev.inlay.internal.job.store.sql.JobTables;
+import dev.inlay.internal.job.store.sql.PostgresTime;
 import dev.inlay.internal.sql.Session;
 import dev.inlay.internal.sql.SqlFormat;
 import dev.inlay.internal.sql.SqlProduct;
 import dev.inlay.internal.sql.VacuumWatch;
 import dev.inlay.internal.sql.VersionMark;
-import dev.inlay.job.internal.sql.JobTables;
-import dev.inlay.job.internal.sql.PostgresTime;
 import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.List;

@@ -9,7 +9,7 @@ import dev.inlay.internal.sql.ConnectionPool;
 import dev.inlay.internal.sql.ConnectionSource;
 import dev.inlay.internal.sql.PostgresProcessLimit;
 import dev.inlay.internal.sql.SharedPools;
-import dev.inlay.time.Durations;
+import dev.inlay.internal.time.Durations;
 import dev.inlay.time.TimeSource;
 import java.time.Duration;
 import java.util.Collections;

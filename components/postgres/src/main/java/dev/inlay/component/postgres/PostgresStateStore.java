@@ -8,14 +8,14 @@ import dev.inlay.internal.memory.BulkLimits;
 import dev.inlay.internal.sql.Database;
 import dev.inlay.internal.sql.ExpiryCleanup;
 import dev.inlay.internal.sql.Row;
+import dev.inlay.internal.state.IndexedStore;
+import dev.inlay.internal.state.JoinableStore;
+import dev.inlay.internal.state.SqlTransaction;
+import dev.inlay.internal.state.SqlWorkflowIndex;
+import dev.inlay.internal.state.WorkflowIndex;
+import dev.inlay.internal.state.WorkflowTables;
 import dev.inlay.state.StoreGet;
 import dev.inlay.state.StoredValue;
-import dev.inlay.state.internal.IndexedStore;
-import dev.inlay.state.internal.JoinableStore;
-import dev.inlay.state.internal.SqlTransaction;
-import dev.inlay.state.internal.SqlWorkflowIndex;
-import dev.inlay.state.internal.WorkflowIndex;
-import dev.inlay.state.internal.WorkflowTables;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -99,7 +99,7 @@ final class PostgresStateStore extends StateOperations implements JoinableStore,
         return access.identity()
                 .obstacle(transaction)
                 .switchIfEmpty(Mono.fromSupplier(() ->
-                        new Reach.Joined(new JoinedStateStore(table, statements, new CallerConnection(transaction)))));
+                        new Reach.Joined(new JoinedStateStore(table, statements, new JoinedConnection(transaction)))));
     }
 
     @Override
@@ -148,7 +148,7 @@ final class PostgresStateStore extends StateOperations implements JoinableStore,
 
     /** Each new workflow leaves one, so those of an hour can be most of the table. The table of v1 has no index to find them by. */
     private Disposable schedulePlaceholderCleanup() {
-        if (table.layout() == StateLayout.V1 || cleanupInterval.compareTo(PLACEHOLDER_INTERVAL) <= 0) {
+        if (table.layout() == ValueLayout.V1 || cleanupInterval.compareTo(PLACEHOLDER_INTERVAL) <= 0) {
             return Disposables.disposed();
         }
         Mono<Long> page = access.locks().update(statements.deletePlaceholders);

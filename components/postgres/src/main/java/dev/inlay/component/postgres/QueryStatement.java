@@ -1,6 +1,9 @@
 package dev.inlay.component.postgres;
 
 import dev.inlay.error.StateError;
+import dev.inlay.internal.state.QueryScope;
+import dev.inlay.internal.state.QueryTimes;
+import dev.inlay.internal.state.TimeOrder;
 import dev.inlay.state.StateQuery;
 import dev.inlay.state.StateQuery.And;
 import dev.inlay.state.StateQuery.Compare;
@@ -9,9 +12,6 @@ import dev.inlay.state.StateQuery.In;
 import dev.inlay.state.StateQuery.Operator;
 import dev.inlay.state.StateQuery.Or;
 import dev.inlay.state.StateStoreException;
-import dev.inlay.state.internal.QueryScope;
-import dev.inlay.state.internal.QueryTimes;
-import dev.inlay.state.internal.TimeOrder;
 import java.util.List;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
@@ -67,7 +67,7 @@ record QueryStatement(StateTable table, StateQuery query, long offset) {
     }
 
     private String select() {
-        StateLayout layout = table.layout();
+        ValueLayout layout = table.layout();
         return "select " + layout.content + ", " + layout.isBinary + ", " + layout.etag + ", t." + layout.expiry
                 + ", t.key";
     }

@@ -1,7 +1,7 @@
 package dev.inlay.component.postgres;
 
-import dev.inlay.time.internal.DetachedScheduler;
-import dev.inlay.time.internal.Handoff;
+import dev.inlay.internal.time.DetachedScheduler;
+import dev.inlay.internal.time.Handoff;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import reactor.core.publisher.Flux;

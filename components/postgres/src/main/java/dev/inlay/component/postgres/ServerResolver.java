@@ -4,7 +4,7 @@ import dev.inlay.component.ComponentContext;
 import dev.inlay.component.ComponentMetadata;
 import dev.inlay.component.InvalidComponentException;
 import dev.inlay.component.MetadataField;
-import dev.inlay.component.internal.ConnectionStringException;
+import dev.inlay.internal.component.ConnectionStringException;
 import dev.inlay.internal.sql.ApplicationDatabase;
 import dev.inlay.internal.sql.ConnectionSource;
 import java.util.Arrays;

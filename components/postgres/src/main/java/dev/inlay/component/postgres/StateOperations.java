@@ -3,6 +3,7 @@ package dev.inlay.component.postgres;
 import dev.inlay.error.ErrorCode;
 import dev.inlay.error.StateError;
 import dev.inlay.internal.sql.Row;
+import dev.inlay.internal.state.TimeOrder;
 import dev.inlay.state.BulkStateException;
 import dev.inlay.state.ExpectedValue;
 import dev.inlay.state.StateFeature;
@@ -17,7 +18,6 @@ import dev.inlay.state.StoreGetResult;
 import dev.inlay.state.StoreOperation;
 import dev.inlay.state.StoreSet;
 import dev.inlay.state.StoredValue;
-import dev.inlay.state.internal.TimeOrder;
 import java.time.Instant;
 import java.util.EnumSet;
 import java.util.LinkedHashMap;
@@ -63,7 +63,7 @@ abstract class StateOperations implements StateStore {
     public Set<StateFeature> features() {
         Set<StateFeature> features =
                 EnumSet.of(StateFeature.ETAG, StateFeature.TRANSACTIONAL, StateFeature.TTL, StateFeature.KEYS_LIKE);
-        if (table.layout() == StateLayout.V1) {
+        if (table.layout() == ValueLayout.V1) {
             features.add(StateFeature.QUERY_API);
         }
         return features;
@@ -143,7 +143,7 @@ abstract class StateOperations implements StateStore {
 
     @Override
     public Mono<StateQueryResult> query(StateQuery query) {
-        if (table.layout() != StateLayout.V1) {
+        if (table.layout() != ValueLayout.V1) {
             return StateStore.super.query(query);
         }
         return Mono.defer(() -> {

@@ -60,7 +60,7 @@ final class StateStatements {
     final String deletePlaceholders;
 
     StateStatements(StateTable table) {
-        StateLayout layout = table.layout();
+        ValueLayout layout = table.layout();
         String from = " from " + table.name() + " t where ";
         String alive = " and " + layout.isAlive();
         String others = ", " + layout.isBinary + ", " + layout.etag + ", t." + layout.expiry;
@@ -108,7 +108,7 @@ final class StateStatements {
      * another transaction, for which this one waits, may have inserted it.
      */
     private static String change(StateTable table) {
-        StateLayout layout = table.layout();
+        ValueLayout layout = table.layout();
         return """
                 with checks as materialized (
                   select * from unnest($1::text[], $2::text[], $3::bytea[], $10::integer[])
@@ -155,7 +155,7 @@ final class StateStatements {
      * first, and not all rows in the order of their keys: it is only for callers that give way after a lock timeout.
      */
     private static String setAllFenced(StateTable table) {
-        StateLayout layout = table.layout();
+        ValueLayout layout = table.layout();
         String writes = """
                 unnest($1::text[], $2::bytea[], $3::boolean[], $4::bigint[], $5::integer[]) w(key, content, is_binary, ttl, change)
                 where w.change <> all(array(select change from failed))""";
@@ -174,7 +174,7 @@ final class StateStatements {
                 + " order by w.key" + onConflict(table.layout());
     }
 
-    private static String keyAndValue(StateLayout layout) {
+    private static String keyAndValue(ValueLayout layout) {
         return "w.key, " + layout.values("w.content", "w.is_binary");
     }
 
@@ -182,7 +182,7 @@ final class StateStatements {
         return "statement_timestamp() + nullif(" + milliseconds + ", 0) * interval '1 millisecond'";
     }
 
-    private static String columns(StateLayout layout) {
+    private static String columns(ValueLayout layout) {
         return layout.valueColumns() + ", " + layout.expiry;
     }
 
@@ -190,7 +190,7 @@ final class StateStatements {
         return "insert into " + table.name() + " as t (key, " + columns(table.layout()) + ")";
     }
 
-    private static String onConflict(StateLayout layout) {
+    private static String onConflict(ValueLayout layout) {
         return " on conflict (key) do update set " + columns(layout).replaceAll("(\\w+)", "$1 = excluded.$1") + ", "
                 + layout.touch();
     }

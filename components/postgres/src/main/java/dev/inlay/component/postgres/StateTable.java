@@ -12,15 +12,15 @@ import java.util.List;
  * @param versionKey its row for that number
  * @param cleanupKey its row for that time
  */
-record StateTable(StateLayout layout, String name, String metadataName, String versionKey, String cleanupKey) {
+record StateTable(ValueLayout layout, String name, String metadataName, String versionKey, String cleanupKey) {
 
     static StateTable v1(String name, String metadataName) {
-        return new StateTable(StateLayout.V1, name, metadataName, "migrations", "last-cleanup");
+        return new StateTable(ValueLayout.V1, name, metadataName, "migrations", "last-cleanup");
     }
 
     static StateTable v2(String prefix, String metadataName) {
         return new StateTable(
-                StateLayout.V2,
+                ValueLayout.V2,
                 prefix + "state",
                 metadataName,
                 "migrations-state-v2-" + prefix,
@@ -34,7 +34,7 @@ record StateTable(StateLayout layout, String name, String metadataName, String v
                 "select value::bigint from " + metadataName + " where key = '" + versionKey + "'",
                 version -> "insert into " + metadataName + " (key, value) values ('" + versionKey + "', '" + version
                         + "') on conflict (key) do update set value = excluded.value");
-        return new SqlFormat("the table " + name, mark, layout == StateLayout.V1 ? stepsOfV1() : stepsOfV2());
+        return new SqlFormat("the table " + name, mark, layout == ValueLayout.V1 ? stepsOfV1() : stepsOfV2());
     }
 
     /** The statements that wait until no daprd migrates, and keep it from starting to. */

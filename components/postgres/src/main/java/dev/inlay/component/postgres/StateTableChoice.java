@@ -2,7 +2,7 @@ package dev.inlay.component.postgres;
 
 import dev.inlay.component.ComponentContext;
 import dev.inlay.internal.sql.Session;
-import dev.inlay.state.internal.KeyOwner;
+import dev.inlay.internal.state.KeyOwner;
 import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.List;

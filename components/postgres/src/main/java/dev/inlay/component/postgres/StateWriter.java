@@ -39,10 +39,10 @@ final class StateWriter {
 
     private final Sql sql;
     private final Locking locking;
-    private final StateLayout layout;
+    private final ValueLayout layout;
     private final StateStatements statements;
 
-    StateWriter(Sql sql, Locking locking, StateLayout layout, StateStatements statements) {
+    StateWriter(Sql sql, Locking locking, ValueLayout layout, StateStatements statements) {
         this.locking = locking;
         this.sql = sql;
         this.layout = layout;

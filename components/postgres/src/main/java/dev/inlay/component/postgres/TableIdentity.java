@@ -1,8 +1,8 @@
 package dev.inlay.component.postgres;
 
 import dev.inlay.internal.sql.Sql;
-import dev.inlay.state.internal.JoinableStore.Reach;
-import dev.inlay.state.internal.SqlTransaction;
+import dev.inlay.internal.state.JoinableStore.Reach;
+import dev.inlay.internal.state.SqlTransaction;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 import reactor.core.publisher.Mono;
@@ -52,7 +52,7 @@ final class TableIdentity {
         return transaction
                 .product()
                 .flatMap(product -> product.equals("PostgreSQL")
-                        ? placeOf(new CallerConnection(transaction))
+                        ? placeOf(new JoinedConnection(transaction))
                                 .filter(place -> !place.leadsTo(known))
                                 .flatMap(place -> current.mapNotNull(place::obstacleTo))
                         : Mono.just(new Reach.OtherServer()));

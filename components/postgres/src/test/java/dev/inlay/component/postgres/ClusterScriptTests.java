@@ -11,7 +11,7 @@ class ClusterScriptTests {
     @Test
     void theScriptsForAdministratorsAreTheMigrations() {
         assertScript("cluster.sql", new PostgresMembers("inlay_cluster_").format());
-        assertScript("pubsub.sql", Schema.withPrefix("inlay_").format());
+        assertScript("pubsub.sql", BrokerSchema.withPrefix("inlay_").format());
         assertScript("locks.sql", new PostgresLocks("inlay_locks").format());
     }
 

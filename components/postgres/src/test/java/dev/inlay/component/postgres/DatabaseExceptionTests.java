@@ -2,7 +2,7 @@ package dev.inlay.component.postgres;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.inlay.component.internal.LoginRefusedException;
+import dev.inlay.internal.component.LoginRefusedException;
 import java.net.ConnectException;
 import java.sql.SQLException;
 import java.util.List;

@@ -41,7 +41,7 @@ class IdentifiersTests {
 
     @Test
     void aChannelIsCutAsTheServerCutsIt() {
-        assertThat(Schema.withPrefix("s".repeat(60) + ".inlay_").channel()).isEqualTo("s".repeat(60) + "_in");
+        assertThat(BrokerSchema.withPrefix("s".repeat(60) + ".inlay_").channel()).isEqualTo("s".repeat(60) + "_in");
         assertThat(Identifiers.truncate("ä".repeat(40))).isEqualTo("ä".repeat(31));
     }
 }

@@ -6,9 +6,9 @@ import com.rabbitmq.client.DefaultConsumer;
 import com.rabbitmq.client.Envelope;
 import com.rabbitmq.client.ShutdownSignalException;
 import dev.inlay.component.rabbitmq.Unsettled.Entry;
-import dev.inlay.error.ErrorMessages;
 import dev.inlay.internal.delivery.DeliveryEngine;
 import dev.inlay.internal.delivery.DeliverySettings;
+import dev.inlay.internal.error.ErrorMessages;
 import dev.inlay.pubsub.BrokerMessage;
 import dev.inlay.pubsub.MessageBroker.MessageHandler;
 import dev.inlay.pubsub.SubscribeRequest;
@@ -49,7 +49,7 @@ final class Consumption {
      * @param metadata reads that of a message
      */
     record Setup(
-            Topology topology,
+            RabbitTopology topology,
             RabbitPublisher publisher,
             TimeSource time,
             QueuePlan queue,

@@ -3,7 +3,7 @@ package dev.inlay.component.rabbitmq;
 import com.rabbitmq.client.Channel;
 import com.rabbitmq.client.GetResponse;
 import dev.inlay.component.rabbitmq.PublishChannel.NoQueueException;
-import dev.inlay.error.ErrorMessages;
+import dev.inlay.internal.error.ErrorMessages;
 import dev.inlay.time.TimeSource;
 import java.io.IOException;
 import java.time.Duration;

@@ -1,15 +1,15 @@
 package dev.inlay.component.rabbitmq;
 
 import dev.inlay.component.rabbitmq.Unsettled.Entry;
-import dev.inlay.error.ErrorMessages;
 import dev.inlay.internal.deadletter.UndeliverableException;
 import dev.inlay.internal.delivery.AfterFailure;
 import dev.inlay.internal.delivery.Backoff;
 import dev.inlay.internal.delivery.DeliverySettings;
 import dev.inlay.internal.delivery.EventSource;
+import dev.inlay.internal.error.ErrorMessages;
+import dev.inlay.internal.pubsub.Subscription;
 import dev.inlay.pubsub.MessageBroker.MessageHandler;
 import dev.inlay.pubsub.SubscribeRequest;
-import dev.inlay.pubsub.Subscription;
 import dev.inlay.time.TimeSource;
 import java.util.function.BiConsumer;
 import org.jspecify.annotations.Nullable;

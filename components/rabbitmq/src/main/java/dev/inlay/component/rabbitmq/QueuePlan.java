@@ -3,7 +3,7 @@ package dev.inlay.component.rabbitmq;
 import dev.inlay.component.ComponentMetadata;
 import dev.inlay.component.InvalidComponentException;
 import dev.inlay.component.MetadataField;
-import dev.inlay.pubsub.Subscription;
+import dev.inlay.internal.pubsub.Subscription;
 import java.time.Duration;
 import java.util.List;
 import java.util.Locale;

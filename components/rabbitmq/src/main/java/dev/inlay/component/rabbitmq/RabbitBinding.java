@@ -11,10 +11,10 @@ import dev.inlay.binding.OutputBinding;
 import dev.inlay.component.ComponentContext;
 import dev.inlay.component.ComponentMetadata;
 import dev.inlay.component.InvalidComponentException;
-import dev.inlay.component.internal.LoginRefusedException;
 import dev.inlay.component.rabbitmq.PublishChannel.NoQueueException;
-import dev.inlay.error.ErrorMessages;
+import dev.inlay.internal.component.LoginRefusedException;
 import dev.inlay.internal.delivery.DeliverySettings;
+import dev.inlay.internal.error.ErrorMessages;
 import dev.inlay.pubsub.SubscribeRequest;
 import dev.inlay.time.TimeSource;
 import java.util.List;
@@ -41,7 +41,7 @@ final class RabbitBinding implements InputBinding, OutputBinding {
     private final int prefetch;
     private final RabbitConnection publishing;
     private final RabbitConnection consuming;
-    private final Topology topology;
+    private final RabbitTopology topology;
     private final RabbitPublisher publisher;
     private final List<String> warnings;
 
@@ -57,8 +57,8 @@ final class RabbitBinding implements InputBinding, OutputBinding {
         this.prefetch = settings.prefetch() == 0 ? PREFETCH : settings.prefetch();
         this.publishing = new RabbitConnection(connections, context.app().appId());
         this.consuming = new RabbitConnection(connections, context.app().appId());
-        this.topology = new Topology(consuming, settings);
-        this.publisher = new RabbitPublisher(publishing, new Topology(publishing, settings), settings, time);
+        this.topology = new RabbitTopology(consuming, settings);
+        this.publisher = new RabbitPublisher(publishing, new RabbitTopology(publishing, settings), settings, time);
         this.warnings = UnusedFields.ofTls(metadata, connections);
     }
 

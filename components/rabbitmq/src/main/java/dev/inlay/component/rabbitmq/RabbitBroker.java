@@ -5,13 +5,13 @@ import com.rabbitmq.client.Channel;
 import com.rabbitmq.client.ConnectionFactory;
 import com.rabbitmq.client.Envelope;
 import dev.inlay.component.ComponentContext;
-import dev.inlay.component.internal.LoginRefusedException;
+import dev.inlay.internal.component.LoginRefusedException;
 import dev.inlay.internal.deadletter.OwnDeadLetters;
 import dev.inlay.internal.delivery.DeliverySettings;
+import dev.inlay.internal.pubsub.Subscription;
 import dev.inlay.pubsub.BrokerMessage;
 import dev.inlay.pubsub.MessageBroker;
 import dev.inlay.pubsub.SubscribeRequest;
-import dev.inlay.pubsub.Subscription;
 import dev.inlay.time.TimeSource;
 import java.io.IOException;
 import java.util.List;
@@ -37,7 +37,7 @@ final class RabbitBroker implements MessageBroker, OwnDeadLetters {
     private final TimeSource time;
     private final RabbitConnection publishing;
     private final RabbitConnection consuming;
-    private final Topology topology;
+    private final RabbitTopology topology;
     private final RabbitPublisher publisher;
     private final FirstSubscriberQueues firstSubscribers;
     private final List<String> warnings;
@@ -53,12 +53,12 @@ final class RabbitBroker implements MessageBroker, OwnDeadLetters {
         String name = clientName == null ? context.app().appId() : clientName;
         this.publishing = new RabbitConnection(connections, name);
         this.consuming = new RabbitConnection(connections, name);
-        this.topology = new Topology(consuming, settings);
-        this.publisher = new RabbitPublisher(publishing, new Topology(publishing, settings), settings, time);
+        this.topology = new RabbitTopology(consuming, settings);
+        this.publisher = new RabbitPublisher(publishing, new RabbitTopology(publishing, settings), settings, time);
         this.firstSubscribers = new FirstSubscriberQueues(
                 consuming,
                 publisher,
-                new RabbitPublisher(publishing, new Topology(publishing, settings), settings, time),
+                new RabbitPublisher(publishing, new RabbitTopology(publishing, settings), settings, time),
                 time);
         this.warnings = UnusedFields.of(context.metadata(), connections);
     }

@@ -2,7 +2,7 @@ package dev.inlay.component.rabbitmq;
 
 import com.rabbitmq.client.ShutdownSignalException;
 import dev.inlay.component.rabbitmq.PublishChannel.Publication;
-import dev.inlay.error.ErrorMessages;
+import dev.inlay.internal.error.ErrorMessages;
 import dev.inlay.time.TimeSource;
 import java.io.IOException;
 import java.time.Duration;
@@ -29,7 +29,7 @@ final class RabbitPublisher {
     private static final int MAX_ATTEMPTS = 3;
 
     private final RabbitConnection connection;
-    private final Topology topology;
+    private final RabbitTopology topology;
     private final RabbitSettings settings;
     private final TimeSource time;
 
@@ -40,7 +40,7 @@ final class RabbitPublisher {
 
     private volatile @Nullable Throwable lastFailure;
 
-    RabbitPublisher(RabbitConnection connection, Topology topology, RabbitSettings settings, TimeSource time) {
+    RabbitPublisher(RabbitConnection connection, RabbitTopology topology, RabbitSettings settings, TimeSource time) {
         this.connection = connection;
         this.topology = topology;
         this.settings = settings;

@@ -2,9 +2,9 @@ package dev.inlay.component.redis;
 
 import com.google.protobuf.Any;
 import com.google.protobuf.ByteString;
+import dev.inlay.internal.job.model.Micros;
+import dev.inlay.internal.job.model.Trigger;
 import dev.inlay.internal.schedule.Progress;
-import dev.inlay.job.internal.trigger.Micros;
-import dev.inlay.job.internal.trigger.Trigger;
 import java.time.Instant;
 import java.util.HexFormat;
 import org.jspecify.annotations.Nullable;

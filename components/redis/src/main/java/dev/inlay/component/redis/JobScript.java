@@ -1,7 +1,7 @@
 package dev.inlay.component.redis;
 
 import com.google.protobuf.ByteString;
-import dev.inlay.job.internal.store.StoreException;
+import dev.inlay.internal.job.store.StoreException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicLong;
@@ -83,7 +83,7 @@ final class JobScript {
     }
 
     /** The same for an operation that returns jobs. */
-    Flux<StoredJob> jobs(String operation, String after, Object... arguments) {
-        return pages(operation, after, List.of(arguments), StoredJob::allOf).concatMapIterable(jobs -> jobs, 1);
+    Flux<RedisJob> jobs(String operation, String after, Object... arguments) {
+        return pages(operation, after, List.of(arguments), RedisJob::allOf).concatMapIterable(jobs -> jobs, 1);
     }
 }

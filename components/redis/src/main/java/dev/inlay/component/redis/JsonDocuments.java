@@ -2,8 +2,8 @@ package dev.inlay.component.redis;
 
 import dev.inlay.codec.CodecException;
 import dev.inlay.codec.JsonCodec;
-import dev.inlay.codec.JsonText;
 import dev.inlay.error.StateError;
+import dev.inlay.internal.json.JsonText;
 import dev.inlay.state.StateStoreException;
 import dev.inlay.state.StateValue;
 import dev.inlay.state.StoredValue;

@@ -1,7 +1,7 @@
 package dev.inlay.component.redis;
 
 import dev.inlay.component.ComponentContext;
-import dev.inlay.configuration.internal.Items;
+import dev.inlay.internal.configuration.ConfigurationItems;
 import io.lettuce.core.RedisChannelHandler;
 import io.lettuce.core.RedisCommandExecutionException;
 import io.lettuce.core.RedisConnectionStateListener;
@@ -81,7 +81,7 @@ final class KeyspaceEvents {
         return Flux.fromIterable(nodes)
                 .flatMap(node -> subscribe(node, keys, changes))
                 .reduce(true, Boolean::logicalAnd)
-                .flatMapMany(isNotified -> every(isNotified ? Items.COMPARISON_INTERVAL : pollInterval)
+                .flatMapMany(isNotified -> every(isNotified ? ConfigurationItems.COMPARISON_INTERVAL : pollInterval)
                         .startWith(0L)
                         .doOnNext(tick -> changes.next(Set.of()))
                         .mergeWith(checks));

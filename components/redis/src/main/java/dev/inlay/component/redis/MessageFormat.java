@@ -2,9 +2,9 @@ package dev.inlay.component.redis;
 
 import dev.inlay.codec.CodecException;
 import dev.inlay.codec.JsonCodec;
-import dev.inlay.codec.JsonText;
 import dev.inlay.codec.TypeRef;
 import dev.inlay.internal.event.ContentType;
+import dev.inlay.internal.json.JsonText;
 import dev.inlay.pubsub.BrokerMessage;
 import io.lettuce.core.StreamMessage;
 import java.util.ArrayList;

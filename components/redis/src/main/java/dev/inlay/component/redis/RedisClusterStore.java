@@ -1,8 +1,8 @@
 package dev.inlay.component.redis;
 
-import dev.inlay.cluster.internal.ClusterStore;
+import dev.inlay.internal.cluster.ClusterStore;
 import dev.inlay.internal.format.NewerFormatException;
-import dev.inlay.job.internal.store.JobStore;
+import dev.inlay.internal.job.store.JobStore;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;

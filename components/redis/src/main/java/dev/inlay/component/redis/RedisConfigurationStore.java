@@ -4,8 +4,8 @@ import dev.inlay.component.ComponentContext;
 import dev.inlay.component.InvalidComponentException;
 import dev.inlay.configuration.ConfigurationItem;
 import dev.inlay.configuration.ConfigurationStore;
-import dev.inlay.configuration.internal.Items;
-import dev.inlay.error.ErrorMessages;
+import dev.inlay.internal.configuration.ConfigurationItems;
+import dev.inlay.internal.error.ErrorMessages;
 import io.lettuce.core.KeyValue;
 import io.lettuce.core.ScanArgs;
 import java.nio.ByteBuffer;
@@ -54,12 +54,12 @@ final class RedisConfigurationStore implements ConfigurationStore {
                 .buffer(PAGE)
                 // MGET has no value for a key of another type.
                 .concatMap(page -> open.call(commands -> commands.mget(page.toArray(String[]::new))), 0)
-                .collect(Items::new, (items, page) -> page.forEach(stored -> add(stored, !keys.isEmpty(), items)))
-                .map(Items::asMap));
+                .collect(ConfigurationItems::new, (items, page) -> page.forEach(stored -> add(stored, !keys.isEmpty(), items)))
+                .map(ConfigurationItems::asMap));
     }
 
     /** As in Dapr, an empty value is no item, but the version follows the last separator: Dapr cuts a value that contains one. */
-    private void add(KeyValue<String, byte[]> stored, boolean isNamed, Items items) {
+    private void add(KeyValue<String, byte[]> stored, boolean isNamed, ConfigurationItems items) {
         if (stored.hasValue()) {
             String text = text(stored, isNamed);
             int separator = text.lastIndexOf(SEPARATOR);

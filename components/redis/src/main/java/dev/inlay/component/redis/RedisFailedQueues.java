@@ -1,8 +1,8 @@
 package dev.inlay.component.redis;
 
-import dev.inlay.job.internal.store.FailedQueues;
-import dev.inlay.job.internal.store.JobListing;
-import dev.inlay.job.internal.store.QueueNames;
+import dev.inlay.internal.job.store.FailedQueues;
+import dev.inlay.internal.job.store.JobListing;
+import dev.inlay.internal.job.store.QueueNames;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;

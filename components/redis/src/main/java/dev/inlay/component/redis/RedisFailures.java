@@ -1,8 +1,8 @@
 package dev.inlay.component.redis;
 
-import dev.inlay.component.internal.LoginRefusedException;
 import dev.inlay.error.CommonError;
 import dev.inlay.error.ErrorCode;
+import dev.inlay.internal.component.LoginRefusedException;
 import dev.inlay.internal.failure.BrokerException;
 import dev.inlay.state.StateStoreException;
 import dev.inlay.state.StateStoreUnavailableException;

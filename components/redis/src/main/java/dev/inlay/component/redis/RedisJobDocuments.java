@@ -1,7 +1,7 @@
 package dev.inlay.component.redis;
 
-import dev.inlay.job.internal.store.DocumentStore;
-import dev.inlay.job.internal.store.KeyRange;
+import dev.inlay.internal.job.model.DocumentStore;
+import dev.inlay.internal.job.model.KeyRange;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;

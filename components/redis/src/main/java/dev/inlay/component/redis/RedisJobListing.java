@@ -1,10 +1,10 @@
 package dev.inlay.component.redis;
 
 import com.google.protobuf.ByteString;
-import dev.inlay.job.internal.store.JobListing;
-import dev.inlay.job.internal.store.ListedData;
-import dev.inlay.job.internal.store.QueueNames;
-import dev.inlay.job.internal.trigger.Trigger;
+import dev.inlay.internal.job.model.Trigger;
+import dev.inlay.internal.job.store.JobListing;
+import dev.inlay.internal.job.store.ListedData;
+import dev.inlay.internal.job.store.QueueNames;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
@@ -61,7 +61,7 @@ record RedisJobListing(JobScript script) implements JobListing {
         List<Listed> found = new ArrayList<>();
         while (reply.hasNext()) {
             String queue = reply.text();
-            StoredJob job = StoredJob.next(reply);
+            RedisJob job = RedisJob.next(reply);
             Trigger trigger = job.trigger();
             ByteString data = job.data();
             found.add(new Listed(

@@ -2,21 +2,21 @@ package dev.inlay.component.redis;
 
 import com.google.protobuf.Any;
 import com.google.protobuf.UnsafeByteOperations;
+import dev.inlay.internal.job.model.DocumentStore;
+import dev.inlay.internal.job.model.JobKeys;
+import dev.inlay.internal.job.model.KeyRange;
+import dev.inlay.internal.job.model.Trigger;
+import dev.inlay.internal.job.store.FailedJobs;
+import dev.inlay.internal.job.store.FailedTriggerStore;
+import dev.inlay.internal.job.store.JobListing;
+import dev.inlay.internal.job.store.JobStore;
+import dev.inlay.internal.job.store.ListTooLongException;
+import dev.inlay.internal.job.store.QueueNames;
+import dev.inlay.internal.job.store.QueuedFailedTriggers;
+import dev.inlay.internal.job.store.QueuedJob;
+import dev.inlay.internal.job.store.Replica;
+import dev.inlay.internal.job.store.StoreException;
 import dev.inlay.internal.schedule.NextAttempt;
-import dev.inlay.job.internal.store.DocumentStore;
-import dev.inlay.job.internal.store.FailedJobs;
-import dev.inlay.job.internal.store.FailedTriggerStore;
-import dev.inlay.job.internal.store.JobListing;
-import dev.inlay.job.internal.store.JobStore;
-import dev.inlay.job.internal.store.KeyRange;
-import dev.inlay.job.internal.store.ListTooLongException;
-import dev.inlay.job.internal.store.QueueNames;
-import dev.inlay.job.internal.store.QueuedFailedTriggers;
-import dev.inlay.job.internal.store.QueuedJob;
-import dev.inlay.job.internal.store.Replica;
-import dev.inlay.job.internal.store.StoreException;
-import dev.inlay.job.internal.trigger.JobKeys;
-import dev.inlay.job.internal.trigger.Trigger;
 import dev.inlay.protocol.internal.scheduler.NamedJob;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -141,9 +141,9 @@ final class RedisJobStore implements JobStore {
     @Override
     public Mono<NamedJob> get(String key) {
         return script.call("get", key, ALL)
-                .flatMapIterable(StoredJob::allOf)
+                .flatMapIterable(RedisJob::allOf)
                 .singleOrEmpty()
-                .map(StoredJob::job);
+                .map(RedisJob::job);
     }
 
     @Override
@@ -167,7 +167,7 @@ final class RedisJobStore implements JobStore {
     public Mono<List<Trigger>> scan(String after, int limit) {
         return script.jobs("list", after, "", limit, 0)
                 .take(limit)
-                .map(StoredJob::trigger)
+                .map(RedisJob::trigger)
                 .collectList();
     }
 
@@ -185,7 +185,7 @@ final class RedisJobStore implements JobStore {
     public Mono<Claimed> claimDue(Instant now, int limit) {
         return script.call("claimDue", JobEncoding.time(now), limit).map(reply -> {
             String next = reply.text();
-            return new Claimed(triggers(StoredJob.allOf(reply)), next.isEmpty() ? null : JobEncoding.time(next));
+            return new Claimed(triggers(RedisJob.allOf(reply)), next.isEmpty() ? null : JobEncoding.time(next));
         });
     }
 
@@ -197,10 +197,10 @@ final class RedisJobStore implements JobStore {
     @Override
     public Mono<List<Trigger>> claimParked(String target, int limit) {
         return script.call("claimParked", QueueNames.parked(target), limit)
-                .map(reply -> triggers(StoredJob.allOf(reply)));
+                .map(reply -> triggers(RedisJob.allOf(reply)));
     }
 
-    private static List<Trigger> triggers(List<StoredJob> claimed) {
+    private static List<Trigger> triggers(List<RedisJob> claimed) {
         return claimed.stream()
                 .flatMap(job -> ifReadable(job.key(), job::trigger).stream())
                 .sorted(Comparator.comparing(trigger -> trigger.progress().due()))
@@ -264,7 +264,7 @@ final class RedisJobStore implements JobStore {
                 loaded.add(
                         isClaimed
                                 ? ifReadable(
-                                        trigger.key(), () -> StoredJob.parseData(UnsafeByteOperations.unsafeWrap(data)))
+                                        trigger.key(), () -> RedisJob.parseData(UnsafeByteOperations.unsafeWrap(data)))
                                 : Optional.empty());
             }
             return loaded;
@@ -335,7 +335,7 @@ final class RedisJobStore implements JobStore {
     public Mono<QueuedJob> find(String key) {
         return script.call("find", key).filter(ScriptReply::hasNext).map(reply -> {
             QueuedJob.Place place = QueueNames.placeOf(reply.text());
-            StoredJob job = StoredJob.allOf(reply).get(0);
+            RedisJob job = RedisJob.allOf(reply).get(0);
             return new QueuedJob(job.trigger(), place, JobEncoding.time(job.at()));
         });
     }

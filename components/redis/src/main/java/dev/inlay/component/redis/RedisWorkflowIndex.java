@@ -2,11 +2,11 @@ package dev.inlay.component.redis;
 
 import dev.inlay.error.CommonError;
 import dev.inlay.internal.format.NewerFormatException;
-import dev.inlay.state.internal.IndexUnusableException;
-import dev.inlay.state.internal.WorkflowFilter;
-import dev.inlay.state.internal.WorkflowIndex;
-import dev.inlay.state.internal.WorkflowRow;
-import dev.inlay.state.internal.WorkflowRow.Position;
+import dev.inlay.internal.state.IndexUnusableException;
+import dev.inlay.internal.state.WorkflowFilter;
+import dev.inlay.internal.state.WorkflowIndex;
+import dev.inlay.internal.state.WorkflowRow;
+import dev.inlay.internal.state.WorkflowRow.Position;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashMap;

@@ -31,7 +31,7 @@ final class StreamConsumer {
 
     private final ConsumerGroup group;
     private final String name;
-    private final Lease lease;
+    private final ConsumerLease lease;
     private final StreamReader reader;
     private final StreamSettings settings;
     private final TimeSource time;
@@ -57,7 +57,7 @@ final class StreamConsumer {
     StreamConsumer(ConsumerGroup group, StreamReader reader, StreamSettings settings, TimeSource time) {
         this.group = group;
         this.name = reader.consumer();
-        this.lease = new Lease(group, name, settings.lease(), time);
+        this.lease = new ConsumerLease(group, name, settings.lease(), time);
         this.reader = reader;
         this.settings = settings;
         this.time = time;

@@ -1,8 +1,8 @@
 package dev.inlay.component.redis;
 
-import dev.inlay.codec.internal.Unicode;
 import dev.inlay.component.redis.RedisConnectionSettings.Cluster;
-import dev.inlay.message.RandomIds;
+import dev.inlay.internal.json.Unicode;
+import dev.inlay.internal.message.RandomIds;
 import dev.inlay.time.TimeSource;
 import io.lettuce.core.Consumer;
 import java.time.Duration;

@@ -38,7 +38,7 @@ final class TopicSubscription implements EventSource<StreamEvent> {
     private final StreamSettings settings;
     private final SubscribeRequest request;
     private final DeliveryEngine<StreamEvent> engine;
-    private final KeyBacklogs backlogs;
+    private final BlockedKeys backlogs;
     private final int pageSize;
     private final boolean hasOwnBackoff;
     private final Batcher<String> acknowledgements;
@@ -77,7 +77,7 @@ final class TopicSubscription implements EventSource<StreamEvent> {
                 time);
         // A command whose reply was lost is retried, which does no harm.
         Retry retry = pauses();
-        this.backlogs = new KeyBacklogs(consumer, engine, delivery, format, retry, time);
+        this.backlogs = new BlockedKeys(consumer, engine, delivery, format, retry, time);
         this.acknowledgements = Batcher.<String>builder(
                         "the consumer group", String::length, ids -> group.acknowledge(ids)
                                 .retryWhen(retry)

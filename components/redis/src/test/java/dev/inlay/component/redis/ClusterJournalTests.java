@@ -1,6 +1,5 @@
 package dev.inlay.component.redis;
 
-import dev.inlay.RuntimeBuilder;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -9,25 +8,26 @@ import static org.awaitility.Awaitility.await;
 import dev.inlay.InlayRuntime;
 import dev.inlay.RuntimeOptions;
 import dev.inlay.actor.ActorKey;
-import dev.inlay.actor.RawActorClient;
-import dev.inlay.actor.RawActorClient.StateChange;
-import dev.inlay.app.AppHealth;
 import dev.inlay.component.ComponentManifest;
 import dev.inlay.component.ResourceSource;
 import dev.inlay.error.ActorError;
 import dev.inlay.error.InlayException;
+import dev.inlay.internal.actor.RawActorClient;
+import dev.inlay.internal.actor.RawActorClient.StateChange;
+import dev.inlay.internal.app.AppHealth;
+import dev.inlay.internal.boot.RuntimeBuilder;
+import dev.inlay.internal.schedule.JobData;
+import dev.inlay.internal.schedule.JobKey;
+import dev.inlay.internal.schedule.JobSpec;
+import dev.inlay.internal.schedule.JobTarget;
+import dev.inlay.internal.state.JournaledStore;
 import dev.inlay.message.InvokeRequest;
 import dev.inlay.message.InvokeResponse;
 import dev.inlay.message.MessageBody;
 import dev.inlay.message.MessageHeaders;
-import dev.inlay.scheduler.Job;
-import dev.inlay.scheduler.JobData;
-import dev.inlay.scheduler.JobKey;
-import dev.inlay.scheduler.JobTarget;
 import dev.inlay.state.StateStore;
 import dev.inlay.state.StateValue;
 import dev.inlay.state.StoredValue;
-import dev.inlay.state.internal.JournaledStore;
 import io.lettuce.core.ScriptOutputType;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -263,11 +263,11 @@ class ClusterJournalTests {
     @Test
     void remindersSurviveARestart() {
         JobKey key = new JobKey(new JobTarget.Actor("Cart", "42"), "expire");
-        start().createReminder(new Job(key, "@every 1h", "1h", null, null, JobData.NONE, null), true)
+        start().createReminder(new JobSpec(key, "@every 1h", "1h", null, null, JobData.NONE, null), true)
                 .block(LIMIT);
         runtimes.remove(0).stop().block(LIMIT);
 
-        assertThat(start().getReminder(ACTOR, "expire").map(Job::key).block(LIMIT))
+        assertThat(start().getReminder(ACTOR, "expire").map(JobSpec::key).block(LIMIT))
                 .isEqualTo(key);
     }
 

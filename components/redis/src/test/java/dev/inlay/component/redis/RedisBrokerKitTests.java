@@ -3,10 +3,10 @@ package dev.inlay.component.redis;
 import static dev.inlay.testkit.component.Calls.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.inlay.internal.pubsub.Subscription;
 import dev.inlay.pubsub.BrokerMessage;
 import dev.inlay.pubsub.MessageBroker;
 import dev.inlay.pubsub.SubscribeRequest;
-import dev.inlay.pubsub.Subscription;
 import dev.inlay.testkit.component.Calls;
 import dev.inlay.testkit.component.Failover;
 import dev.inlay.testkit.component.TestManifest;

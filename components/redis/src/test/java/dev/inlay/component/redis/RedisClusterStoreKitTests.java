@@ -5,8 +5,8 @@ import static dev.inlay.testkit.component.Calls.result;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.inlay.cluster.internal.ClusterStore;
 import dev.inlay.component.InvalidComponentException;
+import dev.inlay.internal.cluster.ClusterStore;
 import dev.inlay.state.StateStore;
 import dev.inlay.testkit.cluster.internal.ClusterStoreKit;
 import dev.inlay.testkit.component.TestManifest;

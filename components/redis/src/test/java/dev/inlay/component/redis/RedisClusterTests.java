@@ -1,6 +1,5 @@
 package dev.inlay.component.redis;
 
-import dev.inlay.RuntimeBuilder;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.catchThrowable;
@@ -8,14 +7,15 @@ import static org.awaitility.Awaitility.await;
 
 import dev.inlay.InlayRuntime;
 import dev.inlay.RuntimeOptions;
-import dev.inlay.app.AppHealth;
 import dev.inlay.component.Component;
+import dev.inlay.internal.app.AppHealth;
+import dev.inlay.internal.boot.RuntimeBuilder;
+import dev.inlay.internal.state.RawStateClient;
 import dev.inlay.message.InvokeResponse;
 import dev.inlay.message.MessageBody;
 import dev.inlay.message.MessageHeaders;
 import dev.inlay.pubsub.BrokerMessage;
 import dev.inlay.state.ExpectedValue;
-import dev.inlay.state.RawStateClient;
 import dev.inlay.state.StateStore;
 import dev.inlay.state.StateStoreException;
 import dev.inlay.state.StateValue;

@@ -5,9 +5,9 @@ import static org.assertj.core.api.Assertions.catchThrowable;
 import static org.awaitility.Awaitility.await;
 
 import dev.inlay.component.ComponentFactory;
-import dev.inlay.component.internal.LoginRefusedException;
 import dev.inlay.component.redis.RedisConnectionSettings.Login;
 import dev.inlay.component.redis.RedisConnectionSettings.Node;
+import dev.inlay.internal.component.LoginRefusedException;
 import dev.inlay.pubsub.MessageBroker;
 import dev.inlay.state.StateStore;
 import dev.inlay.state.StateStoreUnavailableException;

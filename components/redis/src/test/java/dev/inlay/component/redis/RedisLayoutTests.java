@@ -1,13 +1,13 @@
 package dev.inlay.component.redis;
 
-import dev.inlay.RuntimeBuilder;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.catchThrowable;
 import static org.awaitility.Awaitility.await;
 
 import dev.inlay.actor.ActorKey;
-import dev.inlay.actor.RawActorClient;
+import dev.inlay.internal.actor.RawActorClient;
+import dev.inlay.internal.boot.RuntimeBuilder;
 import dev.inlay.message.InvokeRequest;
 import dev.inlay.state.Concurrency;
 import dev.inlay.state.Consistency;

@@ -3,13 +3,13 @@ package dev.inlay.component.redis;
 import static dev.inlay.testkit.component.Calls.result;
 import static dev.inlay.testkit.internal.Proxies.proxy;
 
-import dev.inlay.app.JobMessages;
-import dev.inlay.cluster.ClusterSettings;
-import dev.inlay.cluster.internal.ClusterStore;
-import dev.inlay.job.internal.cluster.ClusterJobScheduler;
-import dev.inlay.job.internal.store.JobStore;
-import dev.inlay.scheduler.Job;
-import dev.inlay.scheduler.JobScheduler;
+import dev.inlay.internal.app.JobMessages;
+import dev.inlay.internal.cluster.ClusterSettings;
+import dev.inlay.internal.cluster.ClusterStore;
+import dev.inlay.internal.job.scheduler.ClusterJobScheduler;
+import dev.inlay.internal.job.store.JobStore;
+import dev.inlay.internal.schedule.JobScheduler;
+import dev.inlay.internal.schedule.JobSpec;
 import dev.inlay.testkit.internal.job.JobMethodContract;
 import dev.inlay.testkit.internal.job.TestJobs;
 import java.io.IOException;
@@ -67,7 +67,7 @@ class RedisSchedulerContractTests extends JobMethodContract {
     protected void stop() {}
 
     @Override
-    protected void store(Job job, Instant due) {
+    protected void store(JobSpec job, Instant due) {
         var definition = JobMessages.write(job, dev.inlay.protocol.internal.scheduler.Job.newBuilder())
                 .clearData()
                 .build();

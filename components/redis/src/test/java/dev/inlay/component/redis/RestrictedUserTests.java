@@ -3,12 +3,12 @@ package dev.inlay.component.redis;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import dev.inlay.internal.pubsub.Subscription;
+import dev.inlay.internal.state.IndexUnusableException;
+import dev.inlay.internal.state.IndexedStore;
+import dev.inlay.internal.state.WorkflowFilter;
 import dev.inlay.pubsub.BrokerMessage;
-import dev.inlay.pubsub.Subscription;
 import dev.inlay.state.StateStore;
-import dev.inlay.state.internal.IndexUnusableException;
-import dev.inlay.state.internal.IndexedStore;
-import dev.inlay.state.internal.WorkflowFilter;
 import dev.inlay.testkit.component.Calls;
 import io.lettuce.core.AclSetuserArgs;
 import io.lettuce.core.protocol.CommandType;

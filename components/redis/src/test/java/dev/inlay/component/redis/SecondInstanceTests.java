@@ -1,6 +1,5 @@
 package dev.inlay.component.redis;
 
-import dev.inlay.RuntimeBuilder;
 import static dev.inlay.component.redis.TestRuntimes.LIMIT;
 import static dev.inlay.component.redis.TestRuntimes.manifest;
 import static dev.inlay.component.redis.TestRuntimes.ok;
@@ -11,6 +10,7 @@ import static org.awaitility.Awaitility.await;
 import dev.inlay.InlayRuntime;
 import dev.inlay.actor.ActorClient;
 import dev.inlay.actor.ActorKey;
+import dev.inlay.internal.boot.RuntimeBuilder;
 import dev.inlay.job.JobClient;
 import dev.inlay.job.JobOptions;
 import dev.inlay.job.ScheduledJob;

@@ -2,7 +2,7 @@ package dev.inlay.component.redis;
 
 import static dev.inlay.testkit.component.Calls.await;
 
-import dev.inlay.cluster.internal.ClusterStore;
+import dev.inlay.internal.cluster.ClusterStore;
 import dev.inlay.testkit.component.TestManifest;
 import java.util.ArrayList;
 import java.util.List;

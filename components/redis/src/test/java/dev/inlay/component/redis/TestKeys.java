@@ -1,9 +1,9 @@
 package dev.inlay.component.redis;
 
-import dev.inlay.cluster.ClusterKeys;
-import dev.inlay.identity.KeyAlgorithm;
-import dev.inlay.identity.Pem;
-import dev.inlay.identity.internal.TlsContexts;
+import dev.inlay.internal.cluster.ClusterKeys;
+import dev.inlay.internal.identity.KeyAlgorithm;
+import dev.inlay.internal.identity.Pem;
+import dev.inlay.internal.network.identity.TlsContexts;
 import io.grpc.ChannelCredentials;
 import io.grpc.netty.NettySslContextChannelCredentials;
 import io.netty.handler.ssl.SslContextBuilder;

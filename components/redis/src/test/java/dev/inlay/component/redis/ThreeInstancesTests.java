@@ -1,6 +1,5 @@
 package dev.inlay.component.redis;
 
-import dev.inlay.RuntimeBuilder;
 import static dev.inlay.component.redis.TestRuntimes.LIMIT;
 import static dev.inlay.component.redis.TestRuntimes.manifest;
 import static dev.inlay.component.redis.TestRuntimes.ok;
@@ -11,16 +10,17 @@ import static org.awaitility.Awaitility.await;
 
 import dev.inlay.InlayRuntime;
 import dev.inlay.actor.ActorKey;
-import dev.inlay.actor.RawActorClient;
-import dev.inlay.cluster.ClusterSettings;
+import dev.inlay.internal.actor.RawActorClient;
+import dev.inlay.internal.boot.RuntimeBuilder;
+import dev.inlay.internal.cluster.ClusterSettings;
+import dev.inlay.internal.job.client.RawJobClient;
+import dev.inlay.internal.schedule.JobData;
+import dev.inlay.internal.schedule.JobKey;
+import dev.inlay.internal.schedule.JobSpec;
+import dev.inlay.internal.schedule.JobTarget;
 import dev.inlay.job.JobClient;
 import dev.inlay.job.JobOptions;
-import dev.inlay.job.RawJobClient;
 import dev.inlay.message.InvokeRequest;
-import dev.inlay.scheduler.Job;
-import dev.inlay.scheduler.JobData;
-import dev.inlay.scheduler.JobKey;
-import dev.inlay.scheduler.JobTarget;
 import dev.inlay.testkit.process.FreePorts;
 import dev.inlay.time.TimeSource;
 import java.io.IOException;
@@ -114,8 +114,8 @@ class ThreeInstancesTests {
                 .block(LIMIT));
     }
 
-    private static Job job(JobTarget target, String name, int repeats) {
-        return new Job(new JobKey(target, name), "@every 100ms", null, null, repeats, JobData.NONE, null);
+    private static JobSpec job(JobTarget target, String name, int repeats) {
+        return new JobSpec(new JobKey(target, name), "@every 100ms", null, null, repeats, JobData.NONE, null);
     }
 
     private void schedule(int instance, String name, int repeats) {
@@ -182,7 +182,7 @@ class ThreeInstancesTests {
                 .get(1)
                 .client(RawJobClient.class)
                 .schedule(
-                        new Job(new JobKey(JobTarget.APPLICATION, "lost"), null, "0s", null, null, JobData.NONE, null),
+                        new JobSpec(new JobKey(JobTarget.APPLICATION, "lost"), null, "0s", null, null, JobData.NONE, null),
                         false)
                 .block(LIMIT);
         until(() -> !receivers("job/lost").isEmpty());

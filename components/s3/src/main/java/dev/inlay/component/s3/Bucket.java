@@ -4,9 +4,9 @@ import static dev.inlay.binding.BindingException.invalidRequest;
 
 import dev.inlay.aws.internal.AwsConnection;
 import dev.inlay.aws.internal.SdkThreads;
-import dev.inlay.error.ErrorMessages;
 import dev.inlay.internal.concurrent.Limiter;
-import dev.inlay.internal.http.ResponseBodies;
+import dev.inlay.internal.error.ErrorMessages;
+import dev.inlay.internal.network.http.ResponseBodies;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.regex.Pattern;

@@ -2,7 +2,7 @@ package dev.inlay.component.s3;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import dev.inlay.binding.internal.Payload;
+import dev.inlay.internal.binding.Payload;
 import java.util.Arrays;
 import java.util.Comparator;
 import java.util.LinkedHashMap;

@@ -6,14 +6,14 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import dev.inlay.aws.internal.SdkThreads;
 import dev.inlay.binding.BindingRequest;
 import dev.inlay.binding.BindingResponse;
-import dev.inlay.binding.internal.DataOrigin;
-import dev.inlay.binding.internal.Payload;
 import dev.inlay.codec.JsonCodec;
-import dev.inlay.error.ErrorMessages;
+import dev.inlay.internal.binding.DataOrigin;
+import dev.inlay.internal.binding.Payload;
+import dev.inlay.internal.error.ErrorMessages;
 import dev.inlay.internal.event.ContentType;
 import dev.inlay.internal.memory.BulkLimits;
 import dev.inlay.internal.text.QuotedText;
-import dev.inlay.time.Durations;
+import dev.inlay.internal.time.Durations;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Arrays;
@@ -39,13 +39,13 @@ final class ObjectOperations {
     private final Bucket bucket;
     private final S3Settings settings;
     private final Uploads uploads;
-    private final LocalFiles files;
+    private final FileRoot files;
 
     ObjectOperations(Bucket bucket, S3Settings settings) {
         this.bucket = bucket;
         this.settings = settings;
         this.uploads = new Uploads(bucket, settings);
-        this.files = new LocalFiles(settings.text("fileRoot"));
+        this.files = new FileRoot(settings.text("fileRoot"));
     }
 
     Mono<BindingResponse> invoke(BindingRequest request) {

@@ -4,9 +4,9 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.inlay.aws.internal.AwsService;
 import dev.inlay.aws.internal.AwsSettings;
-import dev.inlay.codec.JsonText;
 import dev.inlay.component.Component;
 import dev.inlay.component.ComponentContext;
+import dev.inlay.internal.json.JsonText;
 import dev.inlay.internal.memory.BulkLimits;
 import dev.inlay.secret.SecretStore;
 import java.util.Base64;

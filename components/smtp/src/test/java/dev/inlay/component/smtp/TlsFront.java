@@ -2,7 +2,7 @@ package dev.inlay.component.smtp;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import dev.inlay.identity.Pem;
+import dev.inlay.internal.identity.Pem;
 import dev.inlay.testkit.redis.TestCertificate;
 import java.io.IOException;
 import java.io.InputStream;

@@ -3,9 +3,9 @@ package dev.inlay.component.snssqs;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.inlay.aws.internal.SdkThreads;
-import dev.inlay.codec.JsonText;
 import dev.inlay.internal.concurrent.Limiter;
 import dev.inlay.internal.concurrent.QueueLimit;
+import dev.inlay.internal.json.JsonText;
 import dev.inlay.time.TimeSource;
 import java.util.LinkedHashSet;
 import java.util.Map;

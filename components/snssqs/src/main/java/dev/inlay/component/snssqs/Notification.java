@@ -3,7 +3,7 @@ package dev.inlay.component.snssqs;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.inlay.codec.CodecException;
-import dev.inlay.codec.JsonText;
+import dev.inlay.internal.json.JsonText;
 import dev.inlay.pubsub.BrokerMessage;
 import java.net.URLDecoder;
 import java.net.URLEncoder;

@@ -2,7 +2,7 @@ package dev.inlay.component.snssqs;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import dev.inlay.codec.JsonText;
+import dev.inlay.internal.json.JsonText;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.LinkedHashMap;

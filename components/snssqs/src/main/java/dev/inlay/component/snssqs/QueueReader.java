@@ -87,9 +87,9 @@ final class QueueReader {
     }
 
     private void dispatch(List<Message> messages) {
-        Map<String, List<Received>> byTopic = new LinkedHashMap<>();
+        Map<String, List<HiddenMessage>> byTopic = new LinkedHashMap<>();
         for (Message message : messages) {
-            Received received = Received.of(message);
+            HiddenMessage received = HiddenMessage.of(message);
             Notification notification = received.notification();
             byTopic.computeIfAbsent(notification == null ? "" : notification.topicName(), any -> new ArrayList<>())
                     .add(received);
@@ -102,13 +102,13 @@ final class QueueReader {
             if (subscriber == null && !subscribers.isEmpty()) {
                 received.forEach(stray -> leaveStray(topicName, stray));
             } else if (subscriber == null || !subscriber.add(received)) {
-                queue.giveBack(received.stream().map(Received::receipt).toList(), Duration.ZERO);
+                queue.giveBack(received.stream().map(HiddenMessage::receipt).toList(), Duration.ZERO);
             }
         });
     }
 
     /** It comes back after the visibility timeout. Its subscription may be about to begin, or be in another instance. */
-    private void leaveStray(String topicName, Received stray) {
+    private void leaveStray(String topicName, HiddenMessage stray) {
         String problem = topicName.isEmpty()
                 ? "is no notification of SNS (cure: switch off raw message delivery, and publish through the topic)"
                 : "is of topic " + topicName + ", which has no subscriber here (cure: subscribe to it, or delete the"

@@ -79,7 +79,7 @@ final class SnsSqsBroker implements MessageBroker, OwnDeadLetters {
             String group = settings.messageGroup.isEmpty()
                     ? Objects.requireNonNullElse(message.key(), settings.consumerId)
                     : settings.messageGroup;
-            request.messageGroupId(Names.messageGroup(group));
+            request.messageGroupId(AwsNames.messageGroup(group));
         }
         Mono<Void> attempt = Mono.defer(() -> session.entities().topicArn(name))
                 .flatMap(arn -> session.clients()

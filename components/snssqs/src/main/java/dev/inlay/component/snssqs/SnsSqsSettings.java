@@ -4,7 +4,7 @@ import dev.inlay.aws.internal.AwsSettings;
 import dev.inlay.component.ComponentContext;
 import dev.inlay.component.ComponentMetadata;
 import dev.inlay.component.InvalidComponentException;
-import dev.inlay.error.ErrorMessages;
+import dev.inlay.internal.error.ErrorMessages;
 import java.time.Duration;
 
 /** The manifest of a broker. */
@@ -15,7 +15,7 @@ final class SnsSqsSettings {
 
     final AwsSettings aws;
     final boolean isFifo;
-    final Names names;
+    final AwsNames names;
     final String consumerId;
     final String queueName;
     final String messageGroup;
@@ -45,7 +45,7 @@ final class SnsSqsSettings {
         metadata = context.metadata();
         aws = new AwsSettings(context);
         isFifo = metadata.flag("fifo");
-        names = new Names(isFifo);
+        names = new AwsNames(isFifo);
         consumerId = aws.text("consumerID").isEmpty() ? context.app().appId() : aws.text("consumerID");
         messageGroup = aws.text("fifoMessageGroupID");
         String deadLetters = aws.text("sqsDeadLettersQueueName");

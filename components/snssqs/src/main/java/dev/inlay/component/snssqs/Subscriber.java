@@ -1,11 +1,11 @@
 package dev.inlay.component.snssqs;
 
-import dev.inlay.error.ErrorMessages;
 import dev.inlay.internal.delivery.AfterFailure;
 import dev.inlay.internal.delivery.Backoff;
 import dev.inlay.internal.delivery.DeliveryEngine;
 import dev.inlay.internal.delivery.DeliverySettings;
 import dev.inlay.internal.delivery.EventSource;
+import dev.inlay.internal.error.ErrorMessages;
 import dev.inlay.pubsub.BrokerMessage;
 import dev.inlay.pubsub.MessageBroker;
 import dev.inlay.pubsub.SubscribeRequest;
@@ -22,7 +22,7 @@ import org.slf4j.LoggerFactory;
 import reactor.core.publisher.Mono;
 
 /** One subscription. Keeps its messages hidden while they wait or are handled; one that fails goes back to the queue. */
-final class Subscriber implements EventSource<Received> {
+final class Subscriber implements EventSource<HiddenMessage> {
 
     private static final Logger LOG = LoggerFactory.getLogger(Subscriber.class);
     private static final int CONCURRENCY = 100;
@@ -34,7 +34,7 @@ final class Subscriber implements EventSource<Received> {
     private final SqsQueue queue;
     private final SnsSqsSettings settings;
     private final TimeSource time;
-    private final DeliveryEngine<Received> engine;
+    private final DeliveryEngine<HiddenMessage> engine;
 
     /** When each message was received, by its receipt. Also the lock of {@link #isEnded}. */
     private final Map<String, Long> held = new LinkedHashMap<>();
@@ -61,7 +61,7 @@ final class Subscriber implements EventSource<Received> {
                 ? delivery.backoff()
                 : Backoff.constant(Duration.ofSeconds(settings.visibilitySeconds));
         boolean hasOwnLimit = request.batchSize() > 1 || request.metadata().containsKey(DeliverySettings.CONCURRENCY);
-        Function<Received, Mono<Void>> handling = received -> {
+        Function<HiddenMessage, Mono<Void>> handling = received -> {
             Mono<Void> handled = Mono.defer(() -> handler.handle(message(received)));
             return hasOwnLimit ? handled : reader.limited(handled);
         };
@@ -73,7 +73,7 @@ final class Subscriber implements EventSource<Received> {
         return request.topic();
     }
 
-    private BrokerMessage message(Received received) {
+    private BrokerMessage message(HiddenMessage received) {
         Notification notification = Objects.requireNonNull(received.notification());
         return new BrokerMessage(request.topic(), notification.data(), notification.metadata());
     }
@@ -137,7 +137,7 @@ final class Subscriber implements EventSource<Received> {
     }
 
     /** False if the subscription has ended. */
-    boolean add(List<Received> messages) {
+    boolean add(List<HiddenMessage> messages) {
         synchronized (held) {
             if (isEnded) {
                 return false;
@@ -148,7 +148,7 @@ final class Subscriber implements EventSource<Received> {
         return true;
     }
 
-    private String letGo(Received received) {
+    private String letGo(HiddenMessage received) {
         synchronized (held) {
             held.remove(received.receipt());
         }
@@ -156,28 +156,28 @@ final class Subscriber implements EventSource<Received> {
     }
 
     @Override
-    public @Nullable String key(Received received) {
+    public @Nullable String key(HiddenMessage received) {
         return settings.isFifo ? received.messageGroup() : message(received).key();
     }
 
     @Override
-    public long size(Received received) {
+    public long size(HiddenMessage received) {
         return received.size();
     }
 
     @Override
-    public int failures(Received received) {
+    public int failures(HiddenMessage received) {
         // In a FIFO queue, a message also comes back because one before it has failed.
         return settings.isFifo ? received.receipts() - 1 : 0;
     }
 
     @Override
-    public void acknowledge(Received received) {
+    public void acknowledge(HiddenMessage received) {
         queue.delete(letGo(received));
     }
 
     @Override
-    public AfterFailure failed(Received received, Throwable error) {
+    public AfterFailure failed(HiddenMessage received, Throwable error) {
         if (received.hasReached(settings.retryLimit)) {
             LOG.warn(
                     "A message of topic {} is deleted after {} receipts, as messageRetryLimit demands: {}",
@@ -191,11 +191,11 @@ final class Subscriber implements EventSource<Received> {
     }
 
     @Override
-    public AfterFailure handedBack(Received received) {
+    public AfterFailure handedBack(HiddenMessage received) {
         return giveBack(received, Duration.ofSeconds(1));
     }
 
-    private AfterFailure giveBack(Received received, Duration pause) {
+    private AfterFailure giveBack(HiddenMessage received, Duration pause) {
         if (settings.isFifo) {
             return AfterFailure.POSTPONE;
         }
@@ -205,7 +205,7 @@ final class Subscriber implements EventSource<Received> {
 
     /** SQS hands out no message of a group while its first one is hidden. */
     @Override
-    public Mono<Void> postpone(List<Received> events, int failures, Duration pause) {
+    public Mono<Void> postpone(List<HiddenMessage> events, int failures, Duration pause) {
         List<String> receipts = events.stream().map(this::letGo).toList();
         queue.giveBack(receipts.subList(0, 1), pause);
         queue.giveBack(receipts.subList(1, receipts.size()), Duration.ZERO);

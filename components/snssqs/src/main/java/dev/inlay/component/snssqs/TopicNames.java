@@ -8,10 +8,10 @@ final class TopicNames {
 
     private static final int MAX_TOPICS = 10_000;
 
-    private final Names names;
+    private final AwsNames names;
     private final Map<String, String> topicsByName = new ConcurrentHashMap<>();
 
-    TopicNames(Names names) {
+    TopicNames(AwsNames names) {
         this.names = names;
     }
 

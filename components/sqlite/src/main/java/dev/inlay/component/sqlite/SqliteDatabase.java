@@ -2,14 +2,14 @@ package dev.inlay.component.sqlite;
 
 import dev.inlay.annotation.InternalApi;
 import dev.inlay.component.InvalidComponentException;
-import dev.inlay.error.ErrorMessages;
+import dev.inlay.internal.error.ErrorMessages;
 import dev.inlay.internal.format.NewerFormatException;
+import dev.inlay.internal.jni.SqliteLibrary;
 import dev.inlay.internal.sql.BlockingMigrator;
 import dev.inlay.internal.sql.Session;
 import dev.inlay.internal.sql.SqlDialect;
 import dev.inlay.internal.sql.SqlFormat;
 import dev.inlay.internal.sql.VersionMark;
-import dev.inlay.jni.internal.SqliteLibrary;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

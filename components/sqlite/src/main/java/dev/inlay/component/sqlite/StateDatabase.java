@@ -1,11 +1,11 @@
 package dev.inlay.component.sqlite;
 
 import dev.inlay.internal.sql.WorkQueue;
+import dev.inlay.internal.time.BlockingThreads;
+import dev.inlay.internal.time.DetachedScheduler;
 import dev.inlay.state.ExpectedValue;
 import dev.inlay.state.StoreOperation;
-import dev.inlay.time.BlockingThreads;
 import dev.inlay.time.TimeSource;
-import dev.inlay.time.internal.DetachedScheduler;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.util.List;

@@ -2,9 +2,9 @@ package dev.inlay.component.sqlite;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.inlay.internal.state.IndexUnusableException;
+import dev.inlay.internal.state.IndexedStore;
 import dev.inlay.state.StateStore;
-import dev.inlay.state.internal.IndexUnusableException;
-import dev.inlay.state.internal.IndexedStore;
 import dev.inlay.testkit.component.Calls;
 import dev.inlay.testkit.internal.workflow.WorkflowIndexRules;
 import dev.inlay.testkit.state.StateStoreKit;

@@ -1,10 +1,10 @@
 package dev.inlay.component.vault;
 
-import dev.inlay.codec.internal.Unicode;
 import dev.inlay.component.ComponentMetadata;
 import dev.inlay.component.InvalidComponentException;
 import dev.inlay.error.CommonError;
 import dev.inlay.error.InlayException;
+import dev.inlay.internal.json.Unicode;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
 import java.util.Map;

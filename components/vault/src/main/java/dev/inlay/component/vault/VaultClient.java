@@ -2,9 +2,9 @@ package dev.inlay.component.vault;
 
 import dev.inlay.component.InvalidComponentException;
 import dev.inlay.error.CommonError;
-import dev.inlay.error.ErrorMessages;
 import dev.inlay.error.InlayException;
-import dev.inlay.internal.http.ResponseBodies;
+import dev.inlay.internal.error.ErrorMessages;
+import dev.inlay.internal.network.http.ResponseBodies;
 import dev.inlay.time.TimeSource;
 import io.netty.handler.codec.http.HttpHeaderNames;
 import java.time.Duration;

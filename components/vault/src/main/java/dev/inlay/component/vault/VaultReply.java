@@ -1,7 +1,7 @@
 package dev.inlay.component.vault;
 
 import dev.inlay.codec.CodecException;
-import dev.inlay.codec.JsonText;
+import dev.inlay.internal.json.JsonText;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.stream.Collectors;

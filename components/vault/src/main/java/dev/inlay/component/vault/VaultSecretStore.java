@@ -1,8 +1,8 @@
 package dev.inlay.component.vault;
 
-import dev.inlay.codec.JsonText;
 import dev.inlay.error.CommonError;
 import dev.inlay.error.InlayException;
+import dev.inlay.internal.json.JsonText;
 import dev.inlay.internal.memory.BulkLimits;
 import dev.inlay.secret.SecretStore;
 import java.util.LinkedHashMap;

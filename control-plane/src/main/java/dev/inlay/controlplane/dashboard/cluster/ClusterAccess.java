@@ -1,10 +1,10 @@
 package dev.inlay.controlplane.dashboard.cluster;
 
-import dev.inlay.controlplane.dashboard.cluster.Sessions.Session;
+import dev.inlay.controlplane.dashboard.cluster.ViewerSessions.Session;
 import dev.inlay.controlplane.flag.Role;
 import dev.inlay.dashboard.internal.viewer.Access;
-import dev.inlay.dashboard.internal.viewer.Secrets;
 import dev.inlay.dashboard.internal.viewer.TokenAccess;
+import dev.inlay.dashboard.internal.viewer.ViewerSecrets;
 import dev.inlay.time.TimeSource;
 import io.fabric8.kubernetes.client.KubernetesClientException;
 import io.netty.handler.codec.http.HttpHeaders;
@@ -41,7 +41,7 @@ final class ClusterAccess implements Access {
 
     private final LoginLinks links;
 
-    private final Sessions sessions;
+    private final ViewerSessions sessions;
 
     /**
      * @param readers reads the cluster with a token; fails with {@link KubernetesClientException} if it is not valid
@@ -53,7 +53,7 @@ final class ClusterAccess implements Access {
         this.readers = readers;
         this.provider = provider;
         this.links = new LoginLinks(time);
-        this.sessions = new Sessions(time);
+        this.sessions = new ViewerSessions(time);
     }
 
     @Override
@@ -197,7 +197,7 @@ final class ClusterAccess implements Access {
 
     private Mono<Login> signInWithCookie(HttpHeaders headers, String token) {
         return Mono.fromCallable(() -> {
-                    String secret = Secrets.create();
+                    String secret = ViewerSecrets.create();
                     signIn(token, secret);
                     return new Login("/overview", COOKIE.with(secret, headers));
                 })
@@ -205,7 +205,7 @@ final class ClusterAccess implements Access {
     }
 
     private Session signIn(String token, String secret) {
-        Session session = new Session(reader(token), Secrets.create());
+        Session session = new Session(reader(token), ViewerSecrets.create());
         LOG.info("{} has signed in", session.reader().user().name());
         return sessions.add(secret, session);
     }

@@ -1,14 +1,14 @@
 package dev.inlay.controlplane.dashboard.cluster;
 
 import dev.inlay.component.AppIdentity;
-import dev.inlay.component.ClusterResourceReader;
 import dev.inlay.component.InvalidManifestException;
-import dev.inlay.component.Resource;
-import dev.inlay.component.ResourceKind;
 import dev.inlay.controlplane.kubernetes.DaprResources;
 import dev.inlay.controlplane.kubernetes.KubernetesClients;
 import dev.inlay.dashboard.internal.instance.Instance;
 import dev.inlay.dashboard.internal.manifest.AppManifests;
+import dev.inlay.internal.component.ClusterResourceReader;
+import dev.inlay.internal.component.Resource;
+import dev.inlay.internal.component.ResourceKind;
 import dev.inlay.time.TimeSource;
 import io.fabric8.kubernetes.api.model.GenericKubernetesResource;
 import io.fabric8.kubernetes.client.KubernetesClientException;

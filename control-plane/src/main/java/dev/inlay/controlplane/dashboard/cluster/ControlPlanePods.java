@@ -1,7 +1,7 @@
 package dev.inlay.controlplane.dashboard.cluster;
 
 import dev.inlay.dashboard.internal.viewer.ControlPlaneState;
-import dev.inlay.identity.Pem;
+import dev.inlay.internal.identity.Pem;
 import io.fabric8.kubernetes.api.model.ConfigMap;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.client.KubernetesClientException;

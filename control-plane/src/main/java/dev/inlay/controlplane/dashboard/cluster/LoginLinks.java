@@ -1,6 +1,6 @@
 package dev.inlay.controlplane.dashboard.cluster;
 
-import dev.inlay.dashboard.internal.viewer.Secrets;
+import dev.inlay.dashboard.internal.viewer.ViewerSecrets;
 import dev.inlay.time.TimeSource;
 import java.time.Duration;
 import java.util.Map;
@@ -30,20 +30,20 @@ final class LoginLinks {
     /** Adds a link, and returns its secret. */
     String add(String user, String token) {
         links.values().removeIf(this::isOld);
-        String secret = Secrets.create();
-        links.put(Secrets.hash(secret), new Link(user, token, time.nanoTime()));
+        String secret = ViewerSecrets.create();
+        links.put(ViewerSecrets.hash(secret), new Link(user, token, time.nanoTime()));
         return secret;
     }
 
     /** A link, which stays valid; null if it is not valid. */
     @Nullable Link find(String secret) {
-        Link link = links.get(Secrets.hash(secret));
+        Link link = links.get(ViewerSecrets.hash(secret));
         return link == null || isOld(link) ? null : link;
     }
 
     /** Makes a link invalid. Returns false if another request was first. */
     boolean use(String secret) {
-        return links.remove(Secrets.hash(secret)) != null;
+        return links.remove(ViewerSecrets.hash(secret)) != null;
     }
 
     private boolean isOld(Link link) {

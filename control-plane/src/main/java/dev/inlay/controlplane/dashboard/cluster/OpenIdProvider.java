@@ -2,11 +2,11 @@ package dev.inlay.controlplane.dashboard.cluster;
 
 import dev.inlay.dashboard.internal.viewer.Access.Login;
 import dev.inlay.dashboard.internal.viewer.Access.RefusedException;
-import dev.inlay.dashboard.internal.viewer.Secrets;
-import dev.inlay.internal.http.ResponseBodies;
-import dev.inlay.internal.oauth.ProviderConfiguration;
-import dev.inlay.internal.oauth.TokenForm;
-import dev.inlay.internal.oauth.TokenReply;
+import dev.inlay.dashboard.internal.viewer.ViewerSecrets;
+import dev.inlay.internal.network.http.ResponseBodies;
+import dev.inlay.internal.network.oauth.ProviderConfiguration;
+import dev.inlay.internal.network.oauth.TokenForm;
+import dev.inlay.internal.network.oauth.TokenReply;
 import dev.inlay.time.TimeSource;
 import io.netty.buffer.Unpooled;
 import io.netty.handler.codec.http.HttpHeaders;
@@ -84,15 +84,15 @@ public final class OpenIdProvider {
     }
 
     private Login begin(ProviderConfiguration configuration, String address, HttpHeaders headers) throws IOException {
-        String state = Secrets.create();
-        String verifier = Secrets.create();
+        String state = ViewerSecrets.create();
+        String verifier = ViewerSecrets.create();
         QueryStringEncoder url = new QueryStringEncoder(configuration.authorizationEndpoint());
         url.addParam("response_type", "code");
         url.addParam("client_id", settings.clientId());
         url.addParam("redirect_uri", address);
         url.addParam("scope", settings.scopes());
         url.addParam("state", state);
-        url.addParam("code_challenge", Secrets.hash(verifier));
+        url.addParam("code_challenge", ViewerSecrets.hash(verifier));
         url.addParam("code_challenge_method", "S256");
         return new Login(url.toString(), COOKIE.with(state + '.' + verifier, headers));
     }

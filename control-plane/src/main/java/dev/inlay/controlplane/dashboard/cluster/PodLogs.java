@@ -3,8 +3,8 @@ package dev.inlay.controlplane.dashboard.cluster;
 import dev.inlay.controlplane.dashboard.log.LineParser;
 import dev.inlay.controlplane.kubernetes.KubernetesClients;
 import dev.inlay.dashboard.internal.instance.Instance;
-import dev.inlay.dashboard.internal.log.LogLine;
 import dev.inlay.dashboard.internal.log.LogQuery;
+import dev.inlay.dashboard.internal.log.OutputLine;
 import dev.inlay.time.TimeSource;
 import io.fabric8.kubernetes.client.KubernetesClientException;
 import java.time.DateTimeException;
@@ -40,7 +40,7 @@ final class PodLogs {
     private final TimeSource time;
     private final Map<String, Tail> tails = new ConcurrentHashMap<>();
 
-    private record Tail(List<LogLine> lines, long at) {}
+    private record Tail(List<OutputLine> lines, long at) {}
 
     PodLogs(KubernetesUser user, TimeSource time) {
         this.user = user;
@@ -48,7 +48,7 @@ final class PodLogs {
     }
 
     /** As {@link dev.inlay.dashboard.internal.log.Logs#find}, in the logs of some pods. */
-    List<LogLine> find(List<AppPod> pods, LogQuery query, int limit) {
+    List<OutputLine> find(List<AppPod> pods, LogQuery query, int limit) {
         List<AppPod> latest = pods.stream()
                 .filter(pod -> isOf(pod.instance(), query.appId()))
                 .sorted(Comparator.comparing((AppPod pod) -> pod.instance().started())
@@ -57,14 +57,14 @@ final class PodLogs {
                 .toList();
         tails.values().removeIf(this::isOld);
         LogQuery ofAnyApp = new LogQuery("", query.onlyWarnings(), query.text(), query.traceId());
-        List<CompletableFuture<List<LogLine>>> reads = latest.stream()
+        List<CompletableFuture<List<OutputLine>>> reads = latest.stream()
                 .map(pod ->
                         Mono.fromSupplier(() -> tail(pod)).subscribeOn(READS).toFuture())
                 .toList();
-        List<LogLine> found = reads.stream()
+        List<OutputLine> found = reads.stream()
                 .flatMap(read -> read.join().stream())
                 .filter(ofAnyApp::matches)
-                .sorted(Comparator.comparing(LogLine::time).thenComparing(LogLine::number))
+                .sorted(Comparator.comparing(OutputLine::time).thenComparing(OutputLine::number))
                 .toList();
         return found.subList(Math.max(0, found.size() - limit), found.size());
     }
@@ -79,18 +79,18 @@ final class PodLogs {
         return time.since(tail.at()).compareTo(CACHED) > 0;
     }
 
-    private List<LogLine> tail(AppPod pod) {
+    private List<OutputLine> tail(AppPod pod) {
         String key = pod.instance().namespace() + '/' + pod.instance().name();
         Tail known = tails.get(key);
         if (known != null && !isOld(known)) {
             return known.lines();
         }
-        List<LogLine> lines = read(pod);
+        List<OutputLine> lines = read(pod);
         tails.put(key, new Tail(lines, time.nanoTime()));
         return lines;
     }
 
-    private List<LogLine> read(AppPod pod) {
+    private List<OutputLine> read(AppPod pod) {
         Instance instance = pod.instance();
         try {
             String log = user.client()
@@ -105,13 +105,13 @@ final class PodLogs {
             return parse(instance.appId(), log);
         } catch (KubernetesClientException e) {
             String reason = "The log of " + instance.name() + " cannot be read: " + KubernetesClients.reason(e);
-            return List.of(new LogLine(0, time.now(), instance.appId(), "WARN", reason, null, null));
+            return List.of(new OutputLine(0, time.now(), instance.appId(), "WARN", reason, null, null));
         }
     }
 
-    private List<LogLine> parse(String appId, String log) {
+    private List<OutputLine> parse(String appId, String log) {
         LineParser parser = new LineParser(appId);
-        List<LogLine> lines = new ArrayList<>();
+        List<OutputLine> lines = new ArrayList<>();
         Instant last = time.now();
         for (String line : log.split("\\R")) {
             int end = line.indexOf(' ');

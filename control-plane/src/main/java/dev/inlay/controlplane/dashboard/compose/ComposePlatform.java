@@ -4,7 +4,7 @@ import dev.inlay.controlplane.dashboard.viewer.LocalAccess;
 import dev.inlay.controlplane.dashboard.viewer.LocalPlatform;
 import dev.inlay.controlplane.dashboard.viewer.Platform;
 import dev.inlay.controlplane.flag.Role;
-import dev.inlay.controlplane.process.StartupException;
+import dev.inlay.controlplane.process.RoleStartException;
 import dev.inlay.process.flag.ParsedFlags;
 import dev.inlay.time.TimeSource;
 import java.io.IOException;
@@ -28,7 +28,7 @@ public final class ComposePlatform {
      *
      * @param token a secret, with which the dashboard can be used
      * @param port the port of the dashboard, which is published with the same number
-     * @throws StartupException if the link cannot be written
+     * @throws RoleStartException if the link cannot be written
      */
     public static Platform create(ParsedFlags flags, String token, int port, TimeSource time) {
         String logs = flags.text("compose-logs-folder");
@@ -56,7 +56,7 @@ public final class ComposePlatform {
             Path unfinished = Files.createTempFile(file.resolveSibling("."), "link", ".tmp");
             Files.move(Files.writeString(unfinished, link + '\n'), file, StandardCopyOption.ATOMIC_MOVE);
         } catch (IOException e) {
-            throw new StartupException(
+            throw new RoleStartException(
                     Role.DASHBOARD.scope(),
                     "--compose-link-file: " + file + " cannot be written: " + e
                             + " (expected: a file in a writable folder, such as a tmpfs)",

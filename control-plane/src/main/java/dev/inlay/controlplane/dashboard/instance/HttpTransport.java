@@ -2,7 +2,7 @@ package dev.inlay.controlplane.dashboard.instance;
 
 import dev.inlay.dashboard.internal.instance.RuntimeApi.Answer;
 import dev.inlay.dashboard.internal.instance.RuntimeTransport;
-import dev.inlay.internal.http.ResponseBodies;
+import dev.inlay.internal.network.http.ResponseBodies;
 import dev.inlay.message.MessageTooLargeException;
 import dev.inlay.time.TimeSource;
 import io.netty.buffer.Unpooled;

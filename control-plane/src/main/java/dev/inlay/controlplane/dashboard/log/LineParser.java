@@ -1,6 +1,6 @@
 package dev.inlay.controlplane.dashboard.log;
 
-import dev.inlay.dashboard.internal.log.LogLine;
+import dev.inlay.dashboard.internal.log.OutputLine;
 import java.time.DateTimeException;
 import java.time.Instant;
 import java.time.OffsetDateTime;
@@ -30,17 +30,17 @@ public final class LineParser {
     }
 
     /** @param now the time of lines that have none */
-    public LogLine parse(long number, String line, Instant now) {
+    public OutputLine parse(long number, String line, Instant now) {
         Matcher log = SPRING_BOOT.matcher(line);
         if (!log.matches()) {
-            return new LogLine(number, now, appId, level, line, traceId, spanId);
+            return new OutputLine(number, now, appId, level, line, traceId, spanId);
         }
         level = log.group(2);
         Matcher trace = CORRELATION.matcher(log.group(3));
         boolean isTraced = trace.find();
         traceId = isTraced ? trace.group(1) : null;
         spanId = isTraced ? trace.group(2) : null;
-        return new LogLine(number, time(log.group(1), now), appId, level, log.group(4), traceId, spanId);
+        return new OutputLine(number, time(log.group(1), now), appId, level, log.group(4), traceId, spanId);
     }
 
     private static Instant time(String text, Instant now) {

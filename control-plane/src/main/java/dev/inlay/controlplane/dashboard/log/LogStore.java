@@ -1,8 +1,8 @@
 package dev.inlay.controlplane.dashboard.log;
 
-import dev.inlay.dashboard.internal.log.LogLine;
 import dev.inlay.dashboard.internal.log.LogQuery;
 import dev.inlay.dashboard.internal.log.Logs;
+import dev.inlay.dashboard.internal.log.OutputLine;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -17,7 +17,7 @@ public final class LogStore implements Logs {
     private static final int OBJECTS = 200;
 
     private final long maxBytes;
-    private final Deque<LogLine> lines = new ArrayDeque<>();
+    private final Deque<OutputLine> lines = new ArrayDeque<>();
     private long bytes;
     private long last;
 
@@ -27,9 +27,9 @@ public final class LogStore implements Logs {
     }
 
     /** Adds the line that is made for its number. */
-    synchronized void add(LongFunction<LogLine> line) {
+    synchronized void add(LongFunction<OutputLine> line) {
         last++;
-        LogLine added = line.apply(last);
+        OutputLine added = line.apply(last);
         lines.addLast(added);
         bytes += size(added);
         while (bytes > maxBytes) {
@@ -37,7 +37,7 @@ public final class LogStore implements Logs {
         }
     }
 
-    private static long size(LogLine line) {
+    private static long size(OutputLine line) {
         return OBJECTS + line.message().length();
     }
 
@@ -47,17 +47,17 @@ public final class LogStore implements Logs {
     }
 
     @Override
-    public synchronized List<LogLine> find(LogQuery query, int limit) {
-        List<LogLine> found = new ArrayList<>();
-        Iterator<LogLine> newestFirst = lines.descendingIterator();
+    public synchronized List<OutputLine> find(LogQuery query, int limit) {
+        List<OutputLine> found = new ArrayList<>();
+        Iterator<OutputLine> newestFirst = lines.descendingIterator();
         while (newestFirst.hasNext() && found.size() < limit) {
-            LogLine line = newestFirst.next();
+            OutputLine line = newestFirst.next();
             if (query.matches(line)) {
                 found.add(line);
             }
         }
         // The files are read in turns, so lines of two applications can be in the wrong order.
-        found.sort(Comparator.comparing(LogLine::time).thenComparing(LogLine::number));
+        found.sort(Comparator.comparing(OutputLine::time).thenComparing(OutputLine::number));
         return found;
     }
 }

@@ -2,10 +2,10 @@ package dev.inlay.controlplane.dashboard.manifest;
 
 import dev.inlay.component.AppIdentity;
 import dev.inlay.component.InvalidManifestException;
-import dev.inlay.component.Manifests;
 import dev.inlay.dashboard.internal.instance.Instance;
 import dev.inlay.dashboard.internal.instance.LocalProcess;
 import dev.inlay.dashboard.internal.manifest.AppManifests;
+import dev.inlay.internal.component.Manifests;
 import dev.inlay.time.TimeSource;
 import java.time.Duration;
 import java.util.HashMap;

@@ -2,7 +2,7 @@ package dev.inlay.controlplane.dashboard.trace;
 
 import dev.inlay.dashboard.internal.trace.Span;
 import dev.inlay.dashboard.internal.trace.TraceStore;
-import dev.inlay.internal.http.ResponseBodies;
+import dev.inlay.internal.network.http.ResponseBodies;
 import dev.inlay.time.TimeSource;
 import java.io.IOException;
 import java.time.Duration;

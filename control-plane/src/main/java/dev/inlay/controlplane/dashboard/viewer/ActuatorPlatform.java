@@ -1,7 +1,7 @@
 package dev.inlay.controlplane.dashboard.viewer;
 
 import dev.inlay.controlplane.flag.Role;
-import dev.inlay.controlplane.process.StartupException;
+import dev.inlay.controlplane.process.RoleStartException;
 import dev.inlay.dashboard.internal.instance.Instance;
 import dev.inlay.dashboard.internal.instance.RuntimeApi;
 import dev.inlay.time.TimeSource;
@@ -21,7 +21,7 @@ public final class ActuatorPlatform {
      *
      * @param token a secret, with which the dashboard can be used
      * @param port the port of the dashboard
-     * @throws StartupException if Actuator does not answer, or refuses
+     * @throws RoleStartException if Actuator does not answer, or refuses
      */
     public static Platform create(URI url, RuntimeApi api, String token, int port, TimeSource time) {
         String appId;
@@ -29,7 +29,7 @@ public final class ActuatorPlatform {
             appId = Objects.requireNonNull(api.metadata(instance(url, "", time)).block())
                     .id();
         } catch (RuntimeException e) {
-            throw new StartupException(
+            throw new RoleStartException(
                     Role.DASHBOARD.scope(), String.valueOf(Exceptions.unwrap(e).getMessage()), e);
         }
         List<Instance> instances = List.of(instance(url, appId, time));

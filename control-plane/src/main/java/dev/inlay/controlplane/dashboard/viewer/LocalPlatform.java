@@ -1,7 +1,7 @@
 package dev.inlay.controlplane.dashboard.viewer;
 
 import dev.inlay.controlplane.dashboard.instance.LocalRuns;
-import dev.inlay.controlplane.dashboard.instance.RunControl;
+import dev.inlay.controlplane.dashboard.instance.RunRequests;
 import dev.inlay.controlplane.dashboard.log.LogFollower;
 import dev.inlay.controlplane.dashboard.log.LogStore;
 import dev.inlay.controlplane.dashboard.manifest.LocalManifests;
@@ -37,7 +37,7 @@ public final class LocalPlatform implements Platform {
         this(
                 runs::instances,
                 () -> logFiles(runs),
-                new RunControl(runs),
+                new RunRequests(runs),
                 viewer -> new LocalAccess(viewer, token, port),
                 time);
     }

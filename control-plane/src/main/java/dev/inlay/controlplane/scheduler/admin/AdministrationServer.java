@@ -1,6 +1,6 @@
 package dev.inlay.controlplane.scheduler.admin;
 
-import dev.inlay.controlplane.process.LifecyclePhases;
+import dev.inlay.controlplane.process.ProcessPhases;
 import dev.inlay.error.AddressUnavailableException;
 import java.io.IOException;
 import java.io.OutputStream;
@@ -80,6 +80,6 @@ public final class AdministrationServer implements SmartLifecycle {
 
     @Override
     public int getPhase() {
-        return LifecyclePhases.ROLES;
+        return ProcessPhases.ROLES;
     }
 }

@@ -1,8 +1,8 @@
 package dev.inlay.controlplane.scheduler.admin;
 
 import dev.inlay.controlplane.scheduler.store.BlockingJobTable;
+import dev.inlay.internal.schedule.FailedTrigger;
 import dev.inlay.protocol.internal.scheduler.NamedJob;
-import dev.inlay.scheduler.FailedTrigger;
 import java.sql.SQLException;
 import java.time.Instant;
 import java.util.List;

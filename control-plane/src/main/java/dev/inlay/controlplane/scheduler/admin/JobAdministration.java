@@ -2,11 +2,11 @@ package dev.inlay.controlplane.scheduler.admin;
 
 import com.google.protobuf.InvalidProtocolBufferException;
 import dev.inlay.controlplane.scheduler.store.BlockingJobTable;
+import dev.inlay.internal.job.model.JobKeys;
+import dev.inlay.internal.job.model.Trigger;
 import dev.inlay.internal.schedule.Progress;
-import dev.inlay.job.internal.trigger.JobKeys;
-import dev.inlay.job.internal.trigger.Trigger;
+import dev.inlay.internal.schedule.TriggerTimes;
 import dev.inlay.protocol.internal.scheduler.Job;
-import dev.inlay.scheduler.TriggerTimes;
 import dev.inlay.time.TimeSource;
 import java.io.BufferedInputStream;
 import java.io.BufferedOutputStream;

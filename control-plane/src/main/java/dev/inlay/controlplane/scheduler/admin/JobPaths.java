@@ -1,7 +1,7 @@
 package dev.inlay.controlplane.scheduler.admin;
 
-import dev.inlay.internal.actor.InternalActorTypes;
-import dev.inlay.job.internal.trigger.JobKeys;
+import dev.inlay.internal.job.model.JobKeys;
+import dev.inlay.internal.placement.InternalActorTypes;
 import dev.inlay.protocol.internal.scheduler.NamedJob;
 import dev.inlay.protocol.internal.scheduler.TargetActorReminder;
 import java.util.List;

@@ -1,11 +1,11 @@
 package dev.inlay.controlplane.scheduler.admin;
 
 import dev.inlay.controlplane.scheduler.store.BlockingJobTable;
+import dev.inlay.internal.job.model.JobKeys;
+import dev.inlay.internal.job.model.JobTimes;
+import dev.inlay.internal.job.model.Micros;
+import dev.inlay.internal.job.model.Trigger;
 import dev.inlay.internal.schedule.Progress;
-import dev.inlay.job.internal.trigger.JobKeys;
-import dev.inlay.job.internal.trigger.JobTimes;
-import dev.inlay.job.internal.trigger.Micros;
-import dev.inlay.job.internal.trigger.Trigger;
 import dev.inlay.protocol.internal.scheduler.NamedJob;
 import java.io.DataInputStream;
 import java.io.DataOutputStream;

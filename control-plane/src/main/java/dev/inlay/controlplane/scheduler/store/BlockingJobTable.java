@@ -1,14 +1,14 @@
 package dev.inlay.controlplane.scheduler.store;
 
 import com.google.protobuf.Any;
+import dev.inlay.internal.job.model.JobKeys;
+import dev.inlay.internal.job.model.KeyRange;
+import dev.inlay.internal.job.model.Trigger;
+import dev.inlay.internal.job.store.sql.FailedStatements;
+import dev.inlay.internal.job.store.sql.JobStatements;
+import dev.inlay.internal.schedule.FailedTrigger;
 import dev.inlay.internal.sql.Session;
-import dev.inlay.job.internal.sql.FailedStatements;
-import dev.inlay.job.internal.sql.JobStatements;
-import dev.inlay.job.internal.store.KeyRange;
-import dev.inlay.job.internal.trigger.JobKeys;
-import dev.inlay.job.internal.trigger.Trigger;
 import dev.inlay.protocol.internal.scheduler.NamedJob;
-import dev.inlay.scheduler.FailedTrigger;
 import java.io.IOException;
 import java.sql.SQLException;
 import java.time.Instant;

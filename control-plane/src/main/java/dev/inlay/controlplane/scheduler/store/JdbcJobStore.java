@@ -1,10 +1,10 @@
 package dev.inlay.controlplane.scheduler.store;
 
+import dev.inlay.internal.job.store.sql.JobScope;
+import dev.inlay.internal.job.store.sql.PostgresTime;
+import dev.inlay.internal.job.store.sql.SqlJobStore;
+import dev.inlay.internal.job.trigger.DatabaseClock;
 import dev.inlay.internal.sql.Database;
-import dev.inlay.job.internal.replica.DatabaseClock;
-import dev.inlay.job.internal.sql.JobScope;
-import dev.inlay.job.internal.sql.PostgresTime;
-import dev.inlay.job.internal.sql.SqlJobStore;
 import dev.inlay.time.TimeSource;
 import java.util.Properties;
 import reactor.core.publisher.Mono;

@@ -1,5 +1,7 @@
 package dev.inlay.controlplane.scheduler.store;
 
+import dev.inlay.internal.jni.SqliteLibrary;
+import dev.inlay.internal.job.store.sql.JobScope;
 import dev.inlay.internal.sql.ConnectionPool;
 import dev.inlay.internal.sql.Connector;
 import dev.inlay.internal.sql.Connector.Fault;
@@ -8,8 +10,6 @@ import dev.inlay.internal.sql.PostgresProbes;
 import dev.inlay.internal.sql.PostgresProcessLimit;
 import dev.inlay.internal.sql.Session;
 import dev.inlay.internal.sql.SessionSetup;
-import dev.inlay.jni.internal.SqliteLibrary;
-import dev.inlay.job.internal.sql.JobScope;
 import dev.inlay.time.TimeSource;
 import java.sql.DriverManager;
 import java.sql.SQLException;
@@ -34,7 +34,7 @@ final class SchedulerConnector implements Connector {
     }
 
     JobScope scope() {
-        return Schema.scope(dialect);
+        return SchedulerSchema.scope(dialect);
     }
 
     /** A new pool. Its calls have no timeout but that of the driver, which the URL can set. */
@@ -59,7 +59,7 @@ final class SchedulerConnector implements Connector {
         Session session = connect();
         try {
             // With each connection, so that no statement reaches tables of another version.
-            Schema.migrate(session.connection(), dialect, url);
+            SchedulerSchema.migrate(session.connection(), dialect, url);
             return session;
         } catch (SQLException | RuntimeException | Error e) {
             session.close();

@@ -2,8 +2,8 @@ package dev.inlay.controlplane.dashboard.log;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.inlay.dashboard.internal.log.LogLine;
 import dev.inlay.dashboard.internal.log.LogQuery;
+import dev.inlay.dashboard.internal.log.OutputLine;
 import dev.inlay.time.TimeSource;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -40,7 +40,7 @@ class LogFollowerTests {
     }
 
     private List<String> messages() {
-        return store.find(ALL, 100).stream().map(LogLine::message).toList();
+        return store.find(ALL, 100).stream().map(OutputLine::message).toList();
     }
 
     @Test
@@ -65,7 +65,7 @@ class LogFollowerTests {
                 + "2026-12-23T22:40:55.874Z  INFO 7 --- [orders] [main] a.B : Better\n");
 
         assertThat(store.find(new LogQuery("", true, "", TRACE), 10))
-                .extracting(LogLine::message)
+                .extracting(OutputLine::message)
                 .containsExactly("Failed", "java.lang.IllegalStateException: no", "\tat a.B.c(B.java:1)");
     }
 
@@ -107,7 +107,7 @@ class LogFollowerTests {
                 .hasSize(1);
         assertThat(store.find(new LogQuery("others", false, "", null), 10)).isEmpty();
         assertThat(store.find(new LogQuery("", true, "", null), 10)).isEmpty();
-        assertThat(store.find(ALL, 1)).extracting(LogLine::message).containsExactly("Got order 2");
+        assertThat(store.find(ALL, 1)).extracting(OutputLine::message).containsExactly("Got order 2");
     }
 
     @Test

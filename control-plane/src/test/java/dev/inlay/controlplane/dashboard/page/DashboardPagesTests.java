@@ -8,7 +8,7 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.inlay.controlplane.dashboard.PageServer;
 import dev.inlay.controlplane.dashboard.instance.HttpTransport;
 import dev.inlay.controlplane.dashboard.instance.LocalRuns;
-import dev.inlay.controlplane.dashboard.instance.RunControl;
+import dev.inlay.controlplane.dashboard.instance.RunRequests;
 import dev.inlay.controlplane.dashboard.log.LogFollower;
 import dev.inlay.controlplane.dashboard.log.LogStore;
 import dev.inlay.controlplane.dashboard.manifest.LocalManifests;
@@ -104,7 +104,7 @@ class DashboardPagesTests {
 
     private LocalViewer viewer(LogStore logs) {
         return new LocalViewer(
-                logs, new LocalManifests(TimeSource.system()), new RunControl(new LocalRuns(folder, process -> true)));
+                logs, new LocalManifests(TimeSource.system()), new RunRequests(new LocalRuns(folder, process -> true)));
     }
 
     @AfterEach

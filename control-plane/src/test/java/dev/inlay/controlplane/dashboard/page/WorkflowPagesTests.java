@@ -7,7 +7,7 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.inlay.controlplane.dashboard.PageServer;
 import dev.inlay.controlplane.dashboard.instance.HttpTransport;
 import dev.inlay.controlplane.dashboard.instance.LocalRuns;
-import dev.inlay.controlplane.dashboard.instance.RunControl;
+import dev.inlay.controlplane.dashboard.instance.RunRequests;
 import dev.inlay.controlplane.dashboard.log.LogStore;
 import dev.inlay.controlplane.dashboard.manifest.LocalManifests;
 import dev.inlay.controlplane.dashboard.viewer.LocalAccess;
@@ -91,7 +91,7 @@ class WorkflowPagesTests {
         RuntimeApi api = new RuntimeApi(new HttpTransport(loops, time, ""));
         Fleet fleet = new Fleet(() -> List.of(instance("closed", 0), instance("shop", runtime.port())), api, time);
         LocalViewer viewer = new LocalViewer(
-                new LogStore(1), new LocalManifests(time), new RunControl(new LocalRuns(folder, process -> true)));
+                new LogStore(1), new LocalManifests(time), new RunRequests(new LocalRuns(folder, process -> true)));
         PageServer pages = new PageServer(
                 Dashboard.routes(fleet, api, new TraceStore(1), time), new LocalAccess(viewer, "secret", 1));
         dashboard = HttpServer.create()

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.protobuf.Any;
 import com.google.protobuf.ByteString;
-import dev.inlay.job.internal.trigger.Trigger;
+import dev.inlay.internal.job.model.Trigger;
 import dev.inlay.testkit.internal.job.TestJobs;
 import java.nio.file.Path;
 import java.sql.Connection;

@@ -1,6 +1,6 @@
 package dev.inlay.controlplane.scheduler.store;
 
-import dev.inlay.job.internal.store.JobStore;
+import dev.inlay.internal.job.store.JobStore;
 import dev.inlay.testkit.internal.job.JobStoreRules;
 
 class InMemoryJobsTests extends JobStoreRules {

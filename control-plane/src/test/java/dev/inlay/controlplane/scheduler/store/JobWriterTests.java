@@ -2,10 +2,10 @@ package dev.inlay.controlplane.scheduler.store;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.inlay.internal.job.store.StoreException;
+import dev.inlay.internal.job.store.sql.JobUpdate;
+import dev.inlay.internal.job.store.sql.JobWriter;
 import dev.inlay.internal.sql.Database;
-import dev.inlay.job.internal.sql.JobWriter;
-import dev.inlay.job.internal.sql.Update;
-import dev.inlay.job.internal.store.StoreException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -45,7 +45,7 @@ class JobWriterTests {
     }
 
     private Mono<Long> insert(int number) {
-        return queue.update(new Update(INSERT, () -> new Object[] {number}));
+        return queue.update(new JobUpdate(INSERT, () -> new Object[] {number}));
     }
 
     private List<Integer> count() {

@@ -4,10 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 import static org.awaitility.Awaitility.await;
 
-import dev.inlay.job.internal.store.JobStore;
-import dev.inlay.job.internal.store.Replica;
-import dev.inlay.job.internal.store.StoreException;
-import dev.inlay.job.internal.trigger.Trigger;
+import dev.inlay.internal.job.model.Trigger;
+import dev.inlay.internal.job.store.JobStore;
+import dev.inlay.internal.job.store.Replica;
+import dev.inlay.internal.job.store.StoreException;
 import dev.inlay.testkit.component.Calls;
 import dev.inlay.testkit.internal.job.FailedTriggerRules;
 import dev.inlay.testkit.internal.job.TestJobs;

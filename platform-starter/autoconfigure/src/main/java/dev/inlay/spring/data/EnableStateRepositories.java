@@ -1,5 +1,7 @@
 package dev.inlay.spring.data;
 
+import dev.inlay.spring.internal.data.StateRepositoriesRegistrar;
+import dev.inlay.spring.internal.data.StateRepositoryFactoryBean;
 import java.lang.annotation.Documented;
 import java.lang.annotation.ElementType;
 import java.lang.annotation.Inherited;

@@ -1,6 +1,6 @@
 package dev.inlay.spring.internal;
 
-import dev.inlay.BuildingBlocks;
+import dev.inlay.internal.boot.BuildingBlocks;
 import dev.inlay.workflow.WorkflowClient;
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Method;

@@ -1,6 +1,6 @@
 package dev.inlay.spring.invoke;
 
-import dev.inlay.annotation.InternalApi;
+import dev.inlay.spring.internal.invoke.ExchangeAdapterFactory;
 import org.springframework.core.env.PropertyResolver;
 import org.springframework.web.service.invoker.HttpServiceProxyFactory;
 
@@ -8,7 +8,6 @@ import org.springframework.web.service.invoker.HttpServiceProxyFactory;
  * Creates clients for {@link InvokeExchange} interfaces. Use it for interfaces that are not detected automatically.
  * This class is thread-safe.
  */
-@InternalApi
 public final class InvokeExchangeClients {
 
     private final ExchangeAdapterFactory adapters;

@@ -1,6 +1,9 @@
 package dev.inlay.spring.invoke;
 
 import dev.inlay.invoke.InvokeClient;
+import dev.inlay.spring.internal.invoke.GuardedExchange;
+import dev.inlay.spring.internal.invoke.InvokeHttpConnector;
+import dev.inlay.spring.internal.invoke.WebClientObservation;
 import org.springframework.web.reactive.function.client.ClientRequest;
 import org.springframework.web.reactive.function.client.ClientResponse;
 import org.springframework.web.reactive.function.client.ExchangeFilterFunction;

@@ -1,6 +1,7 @@
 package dev.inlay.spring.method;
 
 import dev.inlay.annotation.InternalApi;
+import dev.inlay.spring.internal.method.BeanMethod;
 import java.lang.annotation.Annotation;
 
 /** A method cannot be called as its annotation says. */

@@ -1,4 +1,4 @@
-/** Methods of beans that the runtime calls. */
+/** The failure of a start with a bean method that Inlay cannot call. */
 @NullMarked
 package dev.inlay.spring.method;
 

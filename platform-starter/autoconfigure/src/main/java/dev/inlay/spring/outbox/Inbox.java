@@ -1,8 +1,10 @@
 package dev.inlay.spring.outbox;
 
 import dev.inlay.annotation.InternalApi;
+import dev.inlay.internal.time.BlockingCalls;
 import dev.inlay.pubsub.CloudEvent;
-import dev.inlay.time.BlockingCalls;
+import dev.inlay.spring.internal.inbox.InboxTable;
+import dev.inlay.spring.internal.transaction.ThreadTransaction;
 import java.util.List;
 import reactor.core.publisher.Mono;
 

@@ -1,5 +1,6 @@
 package dev.inlay.spring.outbox;
 
+import dev.inlay.annotation.InternalApi;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -11,7 +12,8 @@ public final class MissingTableException extends RuntimeException {
 
     private static final long serialVersionUID = 1L;
 
-    MissingTableException(String table, String statements, @Nullable Throwable cause) {
+    @InternalApi
+public MissingTableException(String table, String statements, @Nullable Throwable cause) {
         super(
                 "the application's database has no table " + table
                         + " that can be used (cure: create it in a migration as below, or set"
@@ -19,7 +21,8 @@ public final class MissingTableException extends RuntimeException {
                 cause);
     }
 
-    MissingTableException(MissingTableException missing, String moreStatements) {
+    @InternalApi
+public MissingTableException(MissingTableException missing, String moreStatements) {
         super(missing.getMessage() + "\n" + moreStatements, missing.getCause());
     }
 
@@ -27,7 +30,8 @@ public final class MissingTableException extends RuntimeException {
         super(message, cause);
     }
 
-    static MissingTableException ofForeignTable(String table, String statements, Throwable cause) {
+    @InternalApi
+public static MissingTableException ofForeignTable(String table, String statements, Throwable cause) {
         return new MissingTableException(
                 "the application's database already has a table " + table
                         + " that is not Inlay's, since it lacks some of the"

@@ -2,6 +2,8 @@ package dev.inlay.spring.outbox;
 
 import dev.inlay.annotation.InternalApi;
 import dev.inlay.pubsub.CloudEvent;
+import dev.inlay.spring.internal.inbox.InboxTable;
+import dev.inlay.spring.internal.inbox.ReactiveInboxRecord;
 import java.util.List;
 import reactor.core.publisher.Mono;
 

@@ -2,10 +2,10 @@ package dev.inlay.spring.test;
 
 import dev.inlay.InlayRuntime;
 import dev.inlay.codec.JsonCodec;
+import dev.inlay.internal.pubsub.TopicRegistry;
 import dev.inlay.pubsub.BrokerMessage;
 import dev.inlay.pubsub.CloudEvent;
 import dev.inlay.pubsub.PublishOptions;
-import dev.inlay.pubsub.TopicRegistry;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 import org.jspecify.annotations.Nullable;

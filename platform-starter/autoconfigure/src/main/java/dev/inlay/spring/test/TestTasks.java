@@ -1,14 +1,19 @@
 package dev.inlay.spring.test;
 
 import dev.inlay.InlayRuntime;
+import dev.inlay.annotation.InternalApi;
+import dev.inlay.internal.job.client.JobChanges;
+import dev.inlay.internal.job.model.TaskNames;
+import dev.inlay.internal.job.run.JobRegistry;
+import dev.inlay.internal.job.run.TaskRecorder.Recorded;
 import dev.inlay.job.BlockingJobClient;
 import dev.inlay.job.JobClient;
 import dev.inlay.job.TaskCall;
 import dev.inlay.job.TaskOptions;
-import dev.inlay.job.internal.JobChanges;
-import dev.inlay.job.internal.run.JobRegistry;
-import dev.inlay.job.internal.run.TaskRecorder.Recorded;
-import dev.inlay.job.internal.trigger.TaskNames;
+import dev.inlay.spring.internal.test.KeysOfTests;
+import dev.inlay.spring.internal.test.MockitoMatchers;
+import dev.inlay.spring.internal.test.TaskEntry;
+import dev.inlay.spring.internal.test.TaskLog;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Set;
@@ -82,12 +87,14 @@ public final class TestTasks {
         log.forgetCalls();
     }
 
-    void beginTest() {
+    @InternalApi
+public void beginTest() {
         clear();
         keys.beginTest();
     }
 
-    void endTest() {
+    @InternalApi
+public void endTest() {
         keys.endTest();
         deleteHeld();
     }

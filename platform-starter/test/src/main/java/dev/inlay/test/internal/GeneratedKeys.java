@@ -1,9 +1,9 @@
 package dev.inlay.test.internal;
 
 import dev.inlay.crypto.KeyWrapAlgorithm;
-import dev.inlay.crypto.internal.CryptoThreads;
-import dev.inlay.crypto.internal.LocalKey;
-import dev.inlay.crypto.internal.LocalKeyProvider;
+import dev.inlay.internal.crypto.CryptoThreads;
+import dev.inlay.internal.crypto.LocalKey;
+import dev.inlay.internal.crypto.LocalKeyProvider;
 import java.security.GeneralSecurityException;
 import java.security.Key;
 import java.security.KeyPairGenerator;

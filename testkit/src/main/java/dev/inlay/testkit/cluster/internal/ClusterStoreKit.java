@@ -6,12 +6,12 @@ import static dev.inlay.testkit.component.Calls.nonBlocking;
 import static dev.inlay.testkit.component.Calls.result;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.inlay.cluster.internal.ClusterStore;
-import dev.inlay.cluster.internal.MemberStore.Acknowledgement;
-import dev.inlay.cluster.internal.MemberStore.Renewal;
-import dev.inlay.cluster.internal.MemberStore.Row;
-import dev.inlay.cluster.internal.MemberStore.Snapshot;
 import dev.inlay.component.Component;
+import dev.inlay.internal.cluster.ClusterStore;
+import dev.inlay.internal.cluster.MemberStore.Acknowledgement;
+import dev.inlay.internal.cluster.MemberStore.Renewal;
+import dev.inlay.internal.cluster.MemberStore.Row;
+import dev.inlay.internal.cluster.MemberStore.Snapshot;
 import dev.inlay.testkit.component.ComponentRules;
 import dev.inlay.testkit.internal.ShiftedClock;
 import dev.inlay.time.TimeSource;

@@ -5,22 +5,22 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.google.protobuf.Any;
 import com.google.protobuf.ByteString;
 import dev.inlay.component.AppIdentity;
+import dev.inlay.internal.job.model.JobKeys;
+import dev.inlay.internal.job.model.TaskData;
+import dev.inlay.internal.job.model.TaskNames;
+import dev.inlay.internal.job.model.Trigger;
+import dev.inlay.internal.job.scheduler.ClusterJobExport;
+import dev.inlay.internal.job.scheduler.JobImport;
+import dev.inlay.internal.job.store.FailedTriggerStore;
+import dev.inlay.internal.job.store.JobExport;
+import dev.inlay.internal.job.store.RetentionRules;
+import dev.inlay.internal.schedule.FailedTrigger;
+import dev.inlay.internal.schedule.JobData;
+import dev.inlay.internal.schedule.JobKey;
+import dev.inlay.internal.schedule.JobSpec;
+import dev.inlay.internal.schedule.JobTarget;
 import dev.inlay.internal.schedule.Progress;
-import dev.inlay.job.internal.cluster.ClusterJobExport;
-import dev.inlay.job.internal.cluster.JobImport;
-import dev.inlay.job.internal.run.TaskData;
-import dev.inlay.job.internal.store.FailedTriggerStore;
-import dev.inlay.job.internal.store.JobExport;
-import dev.inlay.job.internal.store.RetentionRules;
-import dev.inlay.job.internal.trigger.JobKeys;
-import dev.inlay.job.internal.trigger.TaskNames;
-import dev.inlay.job.internal.trigger.Trigger;
 import dev.inlay.protocol.internal.scheduler.NamedJob;
-import dev.inlay.scheduler.FailedTrigger;
-import dev.inlay.scheduler.Job;
-import dev.inlay.scheduler.JobData;
-import dev.inlay.scheduler.JobKey;
-import dev.inlay.scheduler.JobTarget;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -142,7 +142,7 @@ public abstract class FailedTriggerRules extends JobStoreRules {
     }
 
     private static JobExport.Entry exported(String name, String dataType, JobExport.@Nullable Failure failure) {
-        Job job = new Job(
+        JobSpec job = new JobSpec(
                 new JobKey(JobTarget.APPLICATION, name),
                 null,
                 "0s",

@@ -1,27 +1,27 @@
 package dev.inlay.testkit.internal.job;
 
-import dev.inlay.job.internal.trigger.ReservedJobs;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 import static org.awaitility.Awaitility.await;
 
 import dev.inlay.component.AppIdentity;
+import dev.inlay.internal.job.client.DeclaredJobs;
+import dev.inlay.internal.job.control.ControlCall;
+import dev.inlay.internal.job.control.JobControl;
+import dev.inlay.internal.job.model.ReservedJobs;
+import dev.inlay.internal.schedule.DueJob;
+import dev.inlay.internal.schedule.FailedTrigger;
+import dev.inlay.internal.schedule.FailedTriggers;
+import dev.inlay.internal.schedule.JobData;
+import dev.inlay.internal.schedule.JobHandler;
+import dev.inlay.internal.schedule.JobKey;
 import dev.inlay.internal.schedule.JobNotFoundException;
+import dev.inlay.internal.schedule.JobScheduler;
+import dev.inlay.internal.schedule.JobSpec;
+import dev.inlay.internal.schedule.JobTarget;
 import dev.inlay.internal.schedule.UndeliveredException;
-import dev.inlay.job.internal.DeclaredJobs;
-import dev.inlay.job.internal.control.ControlCall;
-import dev.inlay.job.internal.control.JobControl;
-import dev.inlay.scheduler.DueJob;
-import dev.inlay.scheduler.FailedTrigger;
-import dev.inlay.scheduler.FailedTriggers;
 import dev.inlay.scheduler.FailurePolicy;
-import dev.inlay.scheduler.Job;
-import dev.inlay.scheduler.JobData;
-import dev.inlay.scheduler.JobHandler;
-import dev.inlay.scheduler.JobKey;
-import dev.inlay.scheduler.JobScheduler;
 import dev.inlay.scheduler.JobSchedulerException;
-import dev.inlay.scheduler.JobTarget;
 import dev.inlay.time.TimeSource;
 import java.net.ConnectException;
 import java.sql.SQLException;
@@ -72,7 +72,7 @@ public abstract class SchedulerContract {
     protected abstract void stop();
 
     /** Stores a job of the application without any check, as another release may have. The scheduler is stopped. */
-    protected abstract void store(Job job, Instant due) throws SQLException;
+    protected abstract void store(JobSpec job, Instant due) throws SQLException;
 
     @BeforeEach
     void open() {
@@ -101,11 +101,11 @@ public abstract class SchedulerContract {
         scheduler.deliverReminders(Set.of("Cart"), handler);
     }
 
-    private static Job once(JobKey key, @Nullable FailurePolicy policy) {
-        return new Job(key, null, "0s", null, null, DATA, policy);
+    private static JobSpec once(JobKey key, @Nullable FailurePolicy policy) {
+        return new JobSpec(key, null, "0s", null, null, DATA, policy);
     }
 
-    private void schedule(Job job) {
+    private void schedule(JobSpec job) {
         scheduler.schedule(job, false).block(LIMIT);
     }
 
@@ -130,7 +130,7 @@ public abstract class SchedulerContract {
     }
 
     /** Lets a job use up its attempts. */
-    private FailedTrigger fail(Job job) {
+    private FailedTrigger fail(JobSpec job) {
         response = FAILURE;
         int before = failed(1).total();
         deliver();
@@ -147,7 +147,7 @@ public abstract class SchedulerContract {
     void jobsAndRemindersAreTriggeredAsOftenAsRequestedAndThenEnd() {
         deliver();
         schedule(once(EXPIRE, null));
-        schedule(new Job(REPORT, "@every 10ms", null, null, 3, DATA, null));
+        schedule(new JobSpec(REPORT, "@every 10ms", null, null, 3, DATA, null));
 
         until(() -> !exists(REPORT) && !exists(EXPIRE));
 
@@ -158,7 +158,7 @@ public abstract class SchedulerContract {
 
     @Test
     void aJobIsReplacedOnlyOnRequest() {
-        Job later = new Job(REPORT, null, "1h", null, null, DATA, DROP);
+        JobSpec later = new JobSpec(REPORT, null, "1h", null, null, DATA, DROP);
         schedule(once(REPORT, DROP));
 
         assertThatExceptionOfType(JobSchedulerException.class)
@@ -171,12 +171,12 @@ public abstract class SchedulerContract {
 
     @Test
     void dueTimesThatPassedWhileNothingRanAreOneTrigger() {
-        schedule(new Job(REPORT, "@every 1h", null, null, null, DATA, null));
+        schedule(new JobSpec(REPORT, "@every 1h", null, null, null, DATA, null));
         restartAfter(Duration.ofMinutes(10 * 60 + 30));
 
         deliver();
         until(() -> triggersOf(REPORT) > 0);
-        schedule(new Job(EXPIRE, null, "50ms", null, null, DATA, null));
+        schedule(new JobSpec(EXPIRE, null, "50ms", null, null, DATA, null));
         until(() -> !exists(EXPIRE));
 
         assertThat(triggersOf(REPORT)).isEqualTo(1);
@@ -268,7 +268,7 @@ public abstract class SchedulerContract {
         FailedTrigger trigger = fail(once(REPORT, DROP));
         assertThat(scheduler.list(JobTarget.APPLICATION).collectList().block(LIMIT))
                 .isEmpty();
-        Job next = new Job(REPORT, null, "1h", null, null, JobData.NONE, DROP);
+        JobSpec next = new JobSpec(REPORT, null, "1h", null, null, JobData.NONE, DROP);
         schedule(next);
         Sinks.Empty<Void> end = Sinks.empty();
         response = end.asMono();
@@ -319,7 +319,7 @@ public abstract class SchedulerContract {
     void failedTriggersAreListedNewestFirstAndDiscarded() {
         FailedTrigger first = fail(once(REPORT, DROP));
         JobData large = new JobData("text", new byte[FailedTrigger.MAX_LISTED_DATA + 1]);
-        FailedTrigger second = fail(new Job(EXPIRE, null, "1ms", null, null, large, DROP));
+        FailedTrigger second = fail(new JobSpec(EXPIRE, null, "1ms", null, null, large, DROP));
         FailedTriggers triggers = scheduler.failedTriggers();
 
         assertThat(second)
@@ -337,7 +337,7 @@ public abstract class SchedulerContract {
 
     @Test
     void aRepeatingJobGoesOnAndKeepsItsLatestFailedTrigger() {
-        FailedTrigger trigger = fail(new Job(REPORT, "@every 10ms", null, null, 3, DATA, DROP));
+        FailedTrigger trigger = fail(new JobSpec(REPORT, "@every 10ms", null, null, 3, DATA, DROP));
 
         assertThat(received).hasSize(3);
         assertThat(failed()).extracting(FailedTrigger::id).containsExactly(trigger.id());
@@ -354,7 +354,7 @@ public abstract class SchedulerContract {
             }
             return received.size() == 1 ? FAILURE : second.asMono();
         });
-        schedule(new Job(REPORT, "@every 10ms", null, null, 2, DATA, DROP));
+        schedule(new JobSpec(REPORT, "@every 10ms", null, null, 2, DATA, DROP));
         until(() -> received.size() == 2 && failed().size() == 1);
         String id = failed().get(0).id();
         assertThat(scheduler.failedTriggers().retry(id).block(LIMIT)).isEqualTo(1);
@@ -385,17 +385,17 @@ public abstract class SchedulerContract {
         JobKey unknown = new JobKey(JobTarget.APPLICATION, "unknown");
         close();
         Instant now = time.now();
-        for (Job job : List.of(
-                new Job(ancient, "@every 876000h", "0001-01-01T00:00:00Z", null, null, DATA, null),
-                new Job(distant, null, "9999-12-31T23:59:59Z", null, null, DATA, null),
-                new Job(unknown, "@whenever", now.toString(), null, null, DATA, null))) {
+        for (JobSpec job : List.of(
+                new JobSpec(ancient, "@every 876000h", "0001-01-01T00:00:00Z", null, null, DATA, null),
+                new JobSpec(distant, null, "9999-12-31T23:59:59Z", null, null, DATA, null),
+                new JobSpec(unknown, "@whenever", now.toString(), null, null, DATA, null))) {
             store(job, Instant.parse(Objects.requireNonNull(job.dueTime())));
         }
         open();
 
         deliver();
         until(() -> triggersOf(ancient) > 0 && triggersOf(unknown) > 0);
-        schedule(new Job(REPORT, null, "50ms", null, null, DATA, null));
+        schedule(new JobSpec(REPORT, null, "50ms", null, null, DATA, null));
         until(() -> !exists(REPORT));
         assertThat(received).extracting(DueJob::key).containsExactlyInAnyOrder(ancient, unknown, REPORT);
 

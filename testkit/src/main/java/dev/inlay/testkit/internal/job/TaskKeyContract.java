@@ -11,6 +11,25 @@ import dev.inlay.internal.encryption.AesKey;
 import dev.inlay.internal.encryption.Ciphertext;
 import dev.inlay.internal.encryption.KeySource;
 import dev.inlay.internal.encryption.Keyring;
+import dev.inlay.internal.job.control.CancelRequest;
+import dev.inlay.internal.job.control.ControlCall;
+import dev.inlay.internal.job.control.KeyBacklogs;
+import dev.inlay.internal.job.model.TaskNames;
+import dev.inlay.internal.job.model.TriggerAttempt;
+import dev.inlay.internal.job.run.FailureMethod;
+import dev.inlay.internal.job.run.JobDefinition;
+import dev.inlay.internal.job.run.JobMethodRunner;
+import dev.inlay.internal.job.run.JobPolicy;
+import dev.inlay.internal.job.run.JobRegistry;
+import dev.inlay.internal.job.run.TaskRecorder;
+import dev.inlay.internal.job.scheduler.EncryptingScheduler;
+import dev.inlay.internal.job.trigger.TriggerClaim;
+import dev.inlay.internal.schedule.DueJob;
+import dev.inlay.internal.schedule.JobData;
+import dev.inlay.internal.schedule.JobKey;
+import dev.inlay.internal.schedule.JobScheduler;
+import dev.inlay.internal.schedule.JobSpec;
+import dev.inlay.internal.schedule.JobTarget;
 import dev.inlay.job.BlockingJobClient;
 import dev.inlay.job.JobClient;
 import dev.inlay.job.JobContext;
@@ -23,26 +42,7 @@ import dev.inlay.job.TaskQuery;
 import dev.inlay.job.TaskReceipt;
 import dev.inlay.job.TaskReceipt.Outcome;
 import dev.inlay.job.TaskState;
-import dev.inlay.job.internal.control.CancelRequest;
-import dev.inlay.job.internal.control.ControlCall;
-import dev.inlay.job.internal.control.KeyBacklogs;
-import dev.inlay.job.internal.delivery.TriggerClaim;
-import dev.inlay.job.internal.encryption.EncryptingScheduler;
-import dev.inlay.job.internal.run.FailureMethod;
-import dev.inlay.job.internal.run.JobDefinition;
-import dev.inlay.job.internal.run.JobPolicy;
-import dev.inlay.job.internal.run.JobRegistry;
-import dev.inlay.job.internal.run.MethodRunner;
-import dev.inlay.job.internal.run.TaskRecorder;
-import dev.inlay.job.internal.trigger.TaskNames;
-import dev.inlay.job.internal.trigger.TriggerAttempt;
-import dev.inlay.scheduler.DueJob;
-import dev.inlay.scheduler.Job;
-import dev.inlay.scheduler.JobData;
-import dev.inlay.scheduler.JobKey;
-import dev.inlay.scheduler.JobScheduler;
 import dev.inlay.scheduler.JobSchedulerException;
-import dev.inlay.scheduler.JobTarget;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Collections;
@@ -427,7 +427,7 @@ public abstract class TaskKeyContract extends TaskSearchContract {
                 JobScheduler.class,
                 (scheduler, call, arguments) -> call.getName().equals("schedule")
                                 && method.equals(TaskNames.methodOf(
-                                        ((Job) arguments[0]).key().name()))
+                                        ((JobSpec) arguments[0]).key().name()))
                                 && !hasHappened.getAndSet(true)
                         ? event.then((Mono<?>) call.invoke(real, arguments))
                         : call.invoke(real, arguments));
@@ -441,7 +441,7 @@ public abstract class TaskKeyContract extends TaskSearchContract {
         DueJob job =
                 new DueJob(new JobKey(JobTarget.APPLICATION, name), new JobData("", json(List.of("letter"))), true);
         TriggerAttempt attempt = new TriggerAttempt(1, 1, 0, 1, time.now());
-        MethodRunner method = Objects.requireNonNull(
+        JobMethodRunner method = Objects.requireNonNull(
                 Objects.requireNonNull(registry.handlerOf(name)).method());
 
         registry.track(job, attempt, TriggerClaim.PERMANENT, "sync", run -> method.run(run, call -> call))

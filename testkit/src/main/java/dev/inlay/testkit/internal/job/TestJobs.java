@@ -1,8 +1,8 @@
 package dev.inlay.testkit.internal.job;
 
+import dev.inlay.internal.job.model.JobKeys;
+import dev.inlay.internal.job.model.Trigger;
 import dev.inlay.internal.schedule.Progress;
-import dev.inlay.job.internal.trigger.JobKeys;
-import dev.inlay.job.internal.trigger.Trigger;
 import dev.inlay.protocol.internal.scheduler.Job;
 import dev.inlay.protocol.internal.scheduler.JobMetadata;
 import dev.inlay.protocol.internal.scheduler.JobTargetMetadata;

@@ -3,11 +3,11 @@ package dev.inlay.testkit.internal.workflow;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.inlay.component.Component;
-import dev.inlay.state.internal.IndexedStore;
-import dev.inlay.state.internal.WorkflowFilter;
-import dev.inlay.state.internal.WorkflowIndex;
-import dev.inlay.state.internal.WorkflowIndex.Change;
-import dev.inlay.state.internal.WorkflowRow;
+import dev.inlay.internal.state.IndexedStore;
+import dev.inlay.internal.state.WorkflowFilter;
+import dev.inlay.internal.state.WorkflowIndex;
+import dev.inlay.internal.state.WorkflowIndex.Change;
+import dev.inlay.internal.state.WorkflowRow;
 import dev.inlay.testkit.component.Calls;
 import java.time.Instant;
 import java.util.ArrayList;

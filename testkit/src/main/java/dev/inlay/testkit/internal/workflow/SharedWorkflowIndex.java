@@ -1,6 +1,6 @@
 package dev.inlay.testkit.internal.workflow;
 
-import static dev.inlay.state.internal.WorkflowIndex.ABSENT;
+import static dev.inlay.internal.state.WorkflowIndex.ABSENT;
 import static dev.inlay.testkit.internal.workflow.IndexUnderTest.NOW;
 import static dev.inlay.testkit.internal.workflow.IndexUnderTest.change;
 import static dev.inlay.testkit.internal.workflow.IndexUnderTest.filter;
@@ -8,9 +8,9 @@ import static dev.inlay.testkit.internal.workflow.IndexUnderTest.row;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.inlay.component.Component;
-import dev.inlay.state.internal.IndexedStore;
-import dev.inlay.state.internal.WorkflowIndex;
-import dev.inlay.state.internal.WorkflowIndex.Change;
+import dev.inlay.internal.state.IndexedStore;
+import dev.inlay.internal.state.WorkflowIndex;
+import dev.inlay.internal.state.WorkflowIndex.Change;
 import dev.inlay.testkit.component.Calls;
 import java.util.List;
 import java.util.Map;

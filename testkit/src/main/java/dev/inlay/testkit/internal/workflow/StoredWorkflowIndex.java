@@ -5,10 +5,10 @@ import static dev.inlay.testkit.internal.workflow.IndexUnderTest.filter;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.inlay.component.Component;
-import dev.inlay.state.internal.IndexUnusableException;
-import dev.inlay.state.internal.IndexedStore;
-import dev.inlay.state.internal.WorkflowIndex;
-import dev.inlay.state.internal.WorkflowRow;
+import dev.inlay.internal.state.IndexUnusableException;
+import dev.inlay.internal.state.IndexedStore;
+import dev.inlay.internal.state.WorkflowIndex;
+import dev.inlay.internal.state.WorkflowRow;
 import dev.inlay.testkit.component.Calls;
 import java.time.Instant;
 import java.util.List;

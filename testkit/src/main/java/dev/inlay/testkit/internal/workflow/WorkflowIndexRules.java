@@ -1,6 +1,6 @@
 package dev.inlay.testkit.internal.workflow;
 
-import static dev.inlay.state.internal.WorkflowIndex.ABSENT;
+import static dev.inlay.internal.state.WorkflowIndex.ABSENT;
 import static dev.inlay.testkit.internal.workflow.IndexUnderTest.NOW;
 import static dev.inlay.testkit.internal.workflow.IndexUnderTest.change;
 import static dev.inlay.testkit.internal.workflow.IndexUnderTest.filter;
@@ -8,11 +8,11 @@ import static dev.inlay.testkit.internal.workflow.IndexUnderTest.row;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.inlay.component.Component;
-import dev.inlay.state.internal.WorkflowFilter;
-import dev.inlay.state.internal.WorkflowIndex;
-import dev.inlay.state.internal.WorkflowIndex.Change;
-import dev.inlay.state.internal.WorkflowRow;
-import dev.inlay.state.internal.WorkflowRow.Position;
+import dev.inlay.internal.state.WorkflowFilter;
+import dev.inlay.internal.state.WorkflowIndex;
+import dev.inlay.internal.state.WorkflowIndex.Change;
+import dev.inlay.internal.state.WorkflowRow;
+import dev.inlay.internal.state.WorkflowRow.Position;
 import dev.inlay.testkit.component.Calls;
 import java.time.Instant;
 import java.util.Comparator;

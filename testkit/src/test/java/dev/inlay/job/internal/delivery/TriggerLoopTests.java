@@ -3,11 +3,13 @@ package dev.inlay.job.internal.delivery;
 import static dev.inlay.testkit.internal.Proxies.proxy;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.inlay.job.internal.store.DocumentStore;
-import dev.inlay.job.internal.store.JobStore;
-import dev.inlay.job.internal.store.StoreException;
-import dev.inlay.job.internal.trigger.JobTimes;
-import dev.inlay.job.internal.trigger.Trigger;
+import dev.inlay.internal.job.model.DocumentStore;
+import dev.inlay.internal.job.model.JobTimes;
+import dev.inlay.internal.job.model.Trigger;
+import dev.inlay.internal.job.store.JobStore;
+import dev.inlay.internal.job.store.StoreException;
+import dev.inlay.internal.job.trigger.TriggerListener;
+import dev.inlay.internal.job.trigger.TriggerLoop;
 import dev.inlay.testkit.internal.job.TestJobs;
 import dev.inlay.time.TimeSource;
 import java.lang.reflect.InvocationHandler;

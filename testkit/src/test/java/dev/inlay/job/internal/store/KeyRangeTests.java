@@ -2,6 +2,7 @@ package dev.inlay.job.internal.store;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.inlay.internal.job.model.KeyRange;
 import org.junit.jupiter.api.Test;
 
 class KeyRangeTests {

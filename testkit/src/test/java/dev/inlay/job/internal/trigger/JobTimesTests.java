@@ -2,9 +2,11 @@ package dev.inlay.job.internal.trigger;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.inlay.internal.job.model.JobTimes;
+import dev.inlay.internal.job.model.Trigger;
 import dev.inlay.internal.schedule.NextAttempt;
-import dev.inlay.internal.schedule.Outcome;
 import dev.inlay.internal.schedule.Progress;
+import dev.inlay.internal.schedule.TriggerOutcome;
 import dev.inlay.protocol.internal.api.CommonProtos.JobFailurePolicy;
 import dev.inlay.protocol.internal.api.CommonProtos.JobFailurePolicyConstant;
 import dev.inlay.protocol.internal.scheduler.Job;
@@ -41,7 +43,7 @@ class JobTimesTests {
         @Nullable NextAttempt next = first(job);
         while (next != null && seconds.size() < 10) {
             seconds.add(next.at().getEpochSecond() - NOW.getEpochSecond());
-            next = times.after(trigger(job, next), Outcome.failed("no"), next.at(), next.at())
+            next = times.after(trigger(job, next), TriggerOutcome.failed("no"), next.at(), next.at())
                     .next();
         }
         return seconds;
@@ -74,7 +76,7 @@ class JobTimesTests {
     void dueTimesThatPassedBeforeTheTriggerAreLeftOut() {
         Trigger late = trigger(EVERY_MINUTE, first(EVERY_MINUTE));
 
-        NextAttempt next = times.after(late, Outcome.SUCCEEDED, NOW.plusSeconds(3_630), NOW.plusSeconds(3_631))
+        NextAttempt next = times.after(late, TriggerOutcome.SUCCEEDED, NOW.plusSeconds(3_630), NOW.plusSeconds(3_631))
                 .next();
 
         assertThat(next)
@@ -91,7 +93,7 @@ class JobTimesTests {
                 plain.key(), plain.generation(), plain.target(), plain.progress(), tokyo.withZone(plain.job()), 0);
 
         NextAttempt second =
-                times.after(stored, Outcome.SUCCEEDED, first.at(), first.at()).next();
+                times.after(stored, TriggerOutcome.SUCCEEDED, first.at(), first.at()).next();
 
         assertThat(first.at()).isEqualTo("2030-01-01T03:00:00Z");
         assertThat(Objects.requireNonNull(second).at()).isEqualTo("2030-01-02T03:00:00Z");

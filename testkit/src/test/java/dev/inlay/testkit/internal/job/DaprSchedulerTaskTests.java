@@ -5,26 +5,26 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import dev.inlay.component.AppIdentity;
-import dev.inlay.health.Readiness;
+import dev.inlay.internal.health.Readiness;
+import dev.inlay.internal.job.client.JobChanges;
+import dev.inlay.internal.job.run.JobMethodRunner;
+import dev.inlay.internal.job.run.JobPolicy;
+import dev.inlay.internal.job.run.JobRegistry;
+import dev.inlay.internal.job.run.TaskRecorder;
+import dev.inlay.internal.network.peer.PeerCredentials;
+import dev.inlay.internal.network.peer.ServiceConnector;
+import dev.inlay.internal.network.scheduler.RemoteJobScheduler;
+import dev.inlay.internal.schedule.JobData;
+import dev.inlay.internal.schedule.JobKey;
+import dev.inlay.internal.schedule.JobScheduler;
+import dev.inlay.internal.schedule.JobSpec;
+import dev.inlay.internal.schedule.JobTarget;
 import dev.inlay.job.BlockingJobClient;
 import dev.inlay.job.JobClient;
 import dev.inlay.job.OnDuplicate;
 import dev.inlay.job.TaskCall;
 import dev.inlay.job.TaskOptions;
-import dev.inlay.job.internal.JobChanges;
-import dev.inlay.job.internal.run.JobPolicy;
-import dev.inlay.job.internal.run.JobRegistry;
-import dev.inlay.job.internal.run.MethodRunner;
-import dev.inlay.job.internal.run.TaskRecorder;
-import dev.inlay.job.remote.RemoteJobScheduler;
-import dev.inlay.peer.PeerCredentials;
-import dev.inlay.peer.ServiceConnector;
 import dev.inlay.scheduler.FailurePolicy;
-import dev.inlay.scheduler.Job;
-import dev.inlay.scheduler.JobData;
-import dev.inlay.scheduler.JobKey;
-import dev.inlay.scheduler.JobScheduler;
-import dev.inlay.scheduler.JobTarget;
 import dev.inlay.testkit.controlplane.FakeScheduler;
 import dev.inlay.testkit.controlplane.FakeScheduler.Result;
 import dev.inlay.time.TimeSource;
@@ -73,7 +73,7 @@ class DaprSchedulerTaskTests {
                     return started.size() == 1 ? Mono.error(new IllegalStateException("not yet")) : Mono.empty();
                 });
         JobRegistry registry = app.client(JobRegistry.class);
-        MethodRunner method = Objects.requireNonNull(
+        JobMethodRunner method = Objects.requireNonNull(
                 Objects.requireNonNull(registry.handlerOf("Mails.send-1")).method());
         registry.setContext(caller -> Map.of("tenant", "north"));
         registry.tasks().setRecorder(new TaskRecorder() {
@@ -97,7 +97,7 @@ class DaprSchedulerTaskTests {
         return jobs.enqueue(Runnable.class, Runnable::run, options);
     }
 
-    private Job stored(String name) {
+    private JobSpec stored(String name) {
         return Objects.requireNonNull(
                 scheduler.get(new JobKey(JobTarget.APPLICATION, name)).block(LIMIT));
     }
@@ -118,7 +118,7 @@ class DaprSchedulerTaskTests {
     @Test
     void aKeyKeepsTheFirstTask() {
         String name = enqueue(TaskOptions.after(Duration.ofDays(1)).withKey("user-7"));
-        Job first = stored(name);
+        JobSpec first = stored(name);
 
         assertThat(enqueue(TaskOptions.now().withKey("user-7"))).isEqualTo(name);
         String other = enqueue(TaskOptions.now().withKey("user-8"));

@@ -1,14 +1,11 @@
 package dev.inlay.api.tests;
 
-import dev.inlay.RuntimeBuilder;
-import dev.inlay.network.GrpcNetwork;
 import static dev.inlay.testkit.component.Calls.await;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.inlay.InlayRuntime;
 import dev.inlay.RuntimeOptions;
-import dev.inlay.api.grpc.GrpcApiServer;
 import dev.inlay.component.ComponentContext;
 import dev.inlay.component.ComponentFactory;
 import dev.inlay.component.ComponentManifest;
@@ -17,6 +14,9 @@ import dev.inlay.component.ResourceSource;
 import dev.inlay.component.local.configuration.InMemoryConfigurationStore;
 import dev.inlay.configuration.ConfigurationItem;
 import dev.inlay.configuration.ConfigurationStore;
+import dev.inlay.internal.boot.RuntimeBuilder;
+import dev.inlay.internal.network.GrpcNetwork;
+import dev.inlay.internal.network.api.grpc.GrpcApiServer;
 import dev.inlay.testkit.component.Calls;
 import io.dapr.v1.CommonProtos;
 import io.dapr.v1.DaprConfigurationProtos.GetConfigurationRequest;

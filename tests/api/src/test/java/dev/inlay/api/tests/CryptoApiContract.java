@@ -8,7 +8,7 @@ import dev.inlay.crypto.BlockingCryptoClient;
 import dev.inlay.crypto.DataCipher;
 import dev.inlay.crypto.EncryptOptions;
 import dev.inlay.crypto.KeyWrapAlgorithm;
-import dev.inlay.grpc.ReactiveCalls;
+import dev.inlay.internal.network.grpc.ReactiveCalls;
 import dev.inlay.testkit.component.Calls;
 import io.dapr.v1.CommonProtos.StreamPayload;
 import io.dapr.v1.DaprCryptoProtos.DecryptRequest;

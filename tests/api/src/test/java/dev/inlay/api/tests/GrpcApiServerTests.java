@@ -3,11 +3,11 @@ package dev.inlay.api.tests;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.inlay.api.ApiRules;
-import dev.inlay.app.TraceContextBinary;
+import dev.inlay.internal.endpoint.ApiRules;
+import dev.inlay.internal.network.app.TraceContextBinary;
+import dev.inlay.internal.telemetry.Telemetry;
 import dev.inlay.message.GrpcOutcome;
 import dev.inlay.message.MessageHeaders;
-import dev.inlay.telemetry.Telemetry;
 import io.dapr.v1.DaprGrpc;
 import io.dapr.v1.DaprGrpc.DaprBlockingStub;
 import io.dapr.v1.DaprInvokeProtos.InvokeServiceRequest;

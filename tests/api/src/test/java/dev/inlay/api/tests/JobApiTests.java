@@ -1,7 +1,5 @@
 package dev.inlay.api.tests;
 
-import dev.inlay.app.GrpcServices;
-import dev.inlay.app.GrpcCallbacks;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
@@ -10,12 +8,14 @@ import com.google.protobuf.ByteString;
 import dev.inlay.InlayRuntime;
 import dev.inlay.InlayRuntimes;
 import dev.inlay.RuntimeOptions;
-import dev.inlay.api.ApiOptions;
-import dev.inlay.api.grpc.GrpcApiServer;
-import dev.inlay.app.AppChannel;
-import dev.inlay.app.AppHealth;
 import dev.inlay.component.ComponentManifest;
 import dev.inlay.component.ResourceSource;
+import dev.inlay.internal.app.AppChannel;
+import dev.inlay.internal.app.AppHealth;
+import dev.inlay.internal.app.GrpcCallbacks;
+import dev.inlay.internal.network.api.ApiOptions;
+import dev.inlay.internal.network.api.grpc.GrpcApiServer;
+import dev.inlay.internal.network.app.GrpcServices;
 import dev.inlay.message.InvokeRequest;
 import dev.inlay.message.InvokeResponse;
 import io.dapr.client.DaprClient;

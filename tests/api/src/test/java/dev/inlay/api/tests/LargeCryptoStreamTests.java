@@ -6,7 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import dev.inlay.crypto.CryptoClient;
 import dev.inlay.crypto.EncryptOptions;
 import dev.inlay.crypto.KeyWrapAlgorithm;
-import dev.inlay.grpc.ReactiveCalls;
+import dev.inlay.internal.network.grpc.ReactiveCalls;
 import dev.inlay.testkit.component.Calls;
 import dev.inlay.testkit.process.ChildProcess;
 import io.dapr.v1.DaprCryptoProtos.EncryptRequest;

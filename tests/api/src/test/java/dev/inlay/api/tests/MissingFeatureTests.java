@@ -7,7 +7,7 @@ import ch.qos.logback.classic.Logger;
 import ch.qos.logback.classic.spi.ILoggingEvent;
 import ch.qos.logback.core.read.ListAppender;
 import com.google.protobuf.Empty;
-import dev.inlay.api.internal.MissingFeature;
+import dev.inlay.internal.network.api.MissingFeature;
 import io.dapr.v1.DaprGrpc;
 import io.grpc.CallOptions;
 import io.grpc.Channel;

@@ -1,10 +1,10 @@
 package dev.inlay.benchmarks.rig;
 
-import dev.inlay.RuntimeBuilder;
 import dev.inlay.InlayRuntime;
 import dev.inlay.RuntimeOptions;
-import dev.inlay.app.AppChannel;
-import dev.inlay.app.AppHealth;
+import dev.inlay.internal.app.AppChannel;
+import dev.inlay.internal.app.AppHealth;
+import dev.inlay.internal.boot.RuntimeBuilder;
 import dev.inlay.message.InvokeResponse;
 import dev.inlay.message.MessageBody;
 import dev.inlay.message.MessageHeaders;

@@ -2,7 +2,7 @@ package dev.inlay.brokers.cluster;
 
 import com.google.protobuf.StringValue;
 import dev.inlay.formats.Replay;
-import dev.inlay.grpc.ReactiveCalls;
+import dev.inlay.internal.network.grpc.ReactiveCalls;
 import dev.inlay.protocol.internal.workflow.ActivityRequest;
 import dev.inlay.protocol.internal.workflow.ActivityResponse;
 import dev.inlay.protocol.internal.workflow.GetWorkItemsRequest;

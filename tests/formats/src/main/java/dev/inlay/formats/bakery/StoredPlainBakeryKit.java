@@ -6,10 +6,10 @@ import static org.assertj.core.api.Assertions.tuple;
 
 import dev.inlay.actor.ActorKey;
 import dev.inlay.actor.BlockingActorClient;
+import dev.inlay.internal.schedule.FailedTriggers;
 import dev.inlay.job.TaskInfo;
 import dev.inlay.job.TaskQuery;
 import dev.inlay.job.TaskState;
-import dev.inlay.scheduler.FailedTriggers;
 import dev.inlay.state.BlockingStateClient;
 import java.time.Instant;
 import java.time.OffsetDateTime;

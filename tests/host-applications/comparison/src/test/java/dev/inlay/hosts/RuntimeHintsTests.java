@@ -82,7 +82,7 @@ class RuntimeHintsTests {
         }
 
         assertThat(names)
-                .contains("dev/inlay/component/types.txt", "dev/inlay/component/redis/set.lua")
+                .contains("dev/inlay/internal/component/types.txt", "dev/inlay/component/redis/set.lua")
                 .filteredOn(name -> !name.endsWith("BlockHoundIntegration"))
                 .allMatch(name -> resource().forResource(name).test(HINTS));
     }
@@ -95,11 +95,11 @@ class RuntimeHintsTests {
         assertThat(has("org.sqlite.SQLiteJDBCLoader", MemberCategory.INVOKE_PUBLIC_METHODS))
                 .isTrue();
         assertThat(HINTS)
-                .matches(reflection().onType(type("dev.inlay.spring.redis.RedisConnectionProperties$Sentinel")))
+                .matches(reflection().onType(type("dev.inlay.spring.internal.redis.RedisConnectionProperties$Sentinel")))
                 .matches(proxies()
                         .forInterfaces(
                                 TypeReference.of(Connection.class),
-                                TypeReference.of("dev.inlay.spring.outbox.TimeLimitedDataSource$Discardable")));
+                                TypeReference.of("dev.inlay.spring.internal.transaction.TimeLimitedDataSource$Discardable")));
     }
 
     @Test

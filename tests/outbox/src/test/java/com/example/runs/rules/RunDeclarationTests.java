@@ -12,7 +12,7 @@ import com.zaxxer.hikari.HikariDataSource;
 import dev.inlay.InlayRuntime;
 import dev.inlay.actor.ActorClient;
 import dev.inlay.actor.ActorKey;
-import dev.inlay.job.internal.run.JobRegistry;
+import dev.inlay.internal.job.run.JobRegistry;
 import dev.inlay.workflow.ActivityContext;
 import dev.inlay.workflow.WorkflowStatus;
 import io.micrometer.observation.Observation;

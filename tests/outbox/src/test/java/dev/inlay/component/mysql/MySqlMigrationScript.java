@@ -1,7 +1,7 @@
 package dev.inlay.component.mysql;
 
 import dev.inlay.internal.sql.SqlFormat;
-import dev.inlay.state.internal.WorkflowTables;
+import dev.inlay.internal.state.WorkflowTables;
 import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;

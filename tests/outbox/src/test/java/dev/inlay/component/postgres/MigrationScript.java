@@ -4,7 +4,7 @@ import static java.util.stream.Collectors.joining;
 
 import dev.inlay.internal.sql.SqlFormat;
 import dev.inlay.internal.sql.TableDefinition;
-import dev.inlay.state.internal.WorkflowTables;
+import dev.inlay.internal.state.WorkflowTables;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
@@ -73,7 +73,7 @@ public final class MigrationScript {
         List<SqlFormat> formats = new ArrayList<>(List.of(
                 new PostgresMembers("inlay_cluster_").format(),
                 new PostgresMembers("inlay_cluster_").mailbox().format(),
-                Schema.withPrefix("inlay_").format(),
+                BrokerSchema.withPrefix("inlay_").format(),
                 new PostgresLocks("inlay_locks").format()));
         formats.addAll(ofStarter);
         String columns = Stream.concat(formatsOf(PREFIXED).stream(), formats.stream())

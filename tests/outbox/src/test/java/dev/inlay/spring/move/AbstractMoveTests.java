@@ -6,7 +6,7 @@ import static org.assertj.core.api.Assertions.catchThrowable;
 import static org.assertj.core.api.InstanceOfAssertFactories.THROWABLE;
 import static org.awaitility.Awaitility.await;
 
-import dev.inlay.cluster.internal.move.DataLocationException;
+import dev.inlay.internal.cluster.move.DataLocationException;
 import dev.inlay.job.TaskOptions;
 import dev.inlay.pubsub.PublishOptions;
 import dev.inlay.testkit.redis.EmbeddedRedis;

@@ -7,11 +7,11 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.within;
 import static org.awaitility.Awaitility.await;
 
+import dev.inlay.internal.schedule.FailedTrigger;
 import dev.inlay.internal.text.Sha256;
 import dev.inlay.job.JobOptions;
 import dev.inlay.job.JobStatus;
 import dev.inlay.pubsub.PublishOptions;
-import dev.inlay.scheduler.FailedTrigger;
 import dev.inlay.spring.move.MovingShop.Mails;
 import dev.inlay.spring.move.MovingShop.Order;
 import dev.inlay.spring.move.MovingShop.Placed;

@@ -2,12 +2,12 @@ package dev.inlay.spring.move;
 
 import dev.inlay.InlayRuntime;
 import dev.inlay.actor.ActorClient;
+import dev.inlay.internal.schedule.FailedTrigger;
+import dev.inlay.internal.schedule.FailedTriggers;
 import dev.inlay.job.BlockingJobClient;
 import dev.inlay.job.JobClient;
 import dev.inlay.pubsub.BlockingPublishClient;
 import dev.inlay.pubsub.PublishClient;
-import dev.inlay.scheduler.FailedTrigger;
-import dev.inlay.scheduler.FailedTriggers;
 import dev.inlay.spring.move.MovingShop.Counter;
 import dev.inlay.state.BlockingStateClient;
 import dev.inlay.state.StateClient;

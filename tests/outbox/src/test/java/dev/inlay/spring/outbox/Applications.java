@@ -8,21 +8,21 @@ import org.springframework.boot.builder.SpringApplicationBuilder;
 import org.springframework.context.ConfigurableApplicationContext;
 
 /** Starts applications that publish to the same {@link TestBroker}, and stops them. */
-final class Applications implements AutoCloseable {
+public final class Applications implements AutoCloseable {
 
     /** Of both generations of Spring Boot; it ignores names that do not exist. */
-    static final String WITHOUT_R2DBC = "--spring.autoconfigure.exclude="
+    public static final String WITHOUT_R2DBC = "--spring.autoconfigure.exclude="
             + "org.springframework.boot.autoconfigure.r2dbc.R2dbcAutoConfiguration,"
             + "org.springframework.boot.r2dbc.autoconfigure.R2dbcAutoConfiguration";
 
-    final TestBroker broker = new TestBroker();
+    public final TestBroker broker = new TestBroker();
     private final List<ConfigurableApplicationContext> started = new ArrayList<>();
 
-    ConfigurableApplicationContext startJpa(String... properties) {
+    public ConfigurableApplicationContext startJpa(String... properties) {
         return start(JpaShop.class, Stream.concat(Stream.of(WITHOUT_R2DBC), Stream.of(properties)));
     }
 
-    ConfigurableApplicationContext start(Class<?> application, Stream<String> properties) {
+    public ConfigurableApplicationContext start(Class<?> application, Stream<String> properties) {
         Stream<String> common = Stream.of(
                 "--spring.application.name=shop",
                 "--spring.main.banner-mode=off",

@@ -3,12 +3,12 @@ package dev.inlay.spring.outbox;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import dev.inlay.internal.job.model.TaskNames;
 import dev.inlay.job.OnDuplicate;
 import dev.inlay.job.ScheduledJob;
 import dev.inlay.job.TaskOptions;
 import dev.inlay.job.TaskReceipt;
 import dev.inlay.job.TaskReceipt.Outcome;
-import dev.inlay.job.internal.trigger.TaskNames;
 import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;

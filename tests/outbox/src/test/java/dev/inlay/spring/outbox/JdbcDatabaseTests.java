@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.mockito.Mockito.mock;
 import static org.mockito.Mockito.when;
 
+import dev.inlay.spring.internal.transaction.JdbcDatabase;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.util.Collections;

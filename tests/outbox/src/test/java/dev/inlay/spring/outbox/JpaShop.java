@@ -16,7 +16,7 @@ import org.springframework.transaction.event.TransactionalEventListener;
 /** Stores orders with JPA and publishes them. */
 @SpringBootConfiguration
 @EnableAutoConfiguration
-class JpaShop {
+public class JpaShop {
 
     @Entity(name = "orders")
     static class Order {
@@ -25,7 +25,7 @@ class JpaShop {
         String id = "";
     }
 
-    static class Orders {
+    public static class Orders {
 
         private final EntityManager database;
         private final BlockingPublishClient publish;

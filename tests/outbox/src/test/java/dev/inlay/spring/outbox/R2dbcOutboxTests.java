@@ -5,6 +5,8 @@ import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 import static org.awaitility.Awaitility.await;
 
 import dev.inlay.pubsub.PublishClient;
+import dev.inlay.spring.internal.transaction.R2dbcDatabase;
+import dev.inlay.spring.internal.transaction.SqlDatabase;
 import dev.inlay.spring.outbox.R2dbcShop.Orders;
 import dev.inlay.time.TimeSource;
 import io.r2dbc.pool.ConnectionPool;

@@ -1,25 +1,28 @@
 package dev.inlay.spring.outbox;
 
-import dev.inlay.RuntimeBuilder;
 import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import dev.inlay.InlayRuntime;
 import dev.inlay.RuntimeOptions;
-import dev.inlay.app.AppHealth;
 import dev.inlay.component.ComponentManifest;
 import dev.inlay.component.ResourceSource;
 import dev.inlay.formats.Fixture;
 import dev.inlay.formats.RecordedJobMethods;
 import dev.inlay.formats.StoppedClock;
+import dev.inlay.internal.app.AppHealth;
+import dev.inlay.internal.boot.RuntimeBuilder;
+import dev.inlay.internal.job.client.JobChanges;
+import dev.inlay.internal.pubsub.EventPreparation;
+import dev.inlay.internal.pubsub.RawPublishClient;
 import dev.inlay.job.BlockingJobClient;
 import dev.inlay.job.JobClient;
 import dev.inlay.job.JobOptions;
-import dev.inlay.job.internal.JobChanges;
-import dev.inlay.pubsub.EventPreparation;
-import dev.inlay.pubsub.RawPublishClient;
 import dev.inlay.scheduler.FailurePolicy;
+import dev.inlay.spring.internal.outbox.Outbox;
+import dev.inlay.spring.internal.outbox.OutboxSettings;
+import dev.inlay.spring.internal.transaction.JdbcDatabase;
 import dev.inlay.time.TimeSource;
 import java.io.IOException;
 import java.sql.Connection;

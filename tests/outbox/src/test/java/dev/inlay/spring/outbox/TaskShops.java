@@ -9,6 +9,7 @@ import dev.inlay.job.Durable;
 import dev.inlay.job.Job;
 import dev.inlay.job.JobClient;
 import dev.inlay.job.TaskOptions;
+import dev.inlay.spring.internal.job.JobDefaultsTests;
 import io.zonky.test.db.postgres.embedded.EmbeddedPostgres;
 import jakarta.persistence.EntityManagerFactory;
 import java.io.IOException;
@@ -50,7 +51,7 @@ import org.springframework.util.FileSystemUtils;
  */
 @Tag("slow")
 @ExtendWith(TaskShops.Lifecycle.class)
-abstract class TaskShops {
+public abstract class TaskShops {
 
     static final Duration LIMIT = Duration.ofSeconds(60);
     static final TaskOptions LATER = TaskOptions.after(Duration.ofDays(1));
@@ -62,7 +63,7 @@ abstract class TaskShops {
     static Shop cluster;
     static Shop alone;
 
-    static class Mails {
+    public static class Mails {
         static volatile Consumer<String> afterSend = text -> {};
 
         @Durable

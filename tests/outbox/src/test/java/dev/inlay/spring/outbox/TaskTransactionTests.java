@@ -5,9 +5,9 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import dev.inlay.InlayRuntime;
+import dev.inlay.internal.job.client.JobChanges;
 import dev.inlay.job.JobOptions;
 import dev.inlay.job.TaskOptions;
-import dev.inlay.job.internal.JobChanges;
 import dev.inlay.pubsub.PublishRequest;
 import io.r2dbc.spi.ConnectionFactory;
 import java.time.Duration;

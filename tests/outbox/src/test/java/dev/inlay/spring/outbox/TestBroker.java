@@ -16,22 +16,22 @@ import java.util.regex.Pattern;
 import reactor.core.publisher.Mono;
 
 /** A broker that keeps what is published, unless it is set to reject it. */
-final class TestBroker implements ComponentFactory, MessageBroker {
+public final class TestBroker implements ComponentFactory, MessageBroker {
 
     private static final Pattern DATA = Pattern.compile("\"data\":(\"[^\"]*\"|[^,}]*)");
 
-    final List<BrokerMessage> messages = new CopyOnWriteArrayList<>();
-    volatile Predicate<BrokerMessage> rejects = message -> false;
+    public final List<BrokerMessage> messages = new CopyOnWriteArrayList<>();
+    public volatile Predicate<BrokerMessage> rejects = message -> false;
 
     /** Messages that are kept, but never confirmed. */
-    volatile Predicate<BrokerMessage> hangs = message -> false;
+    public volatile Predicate<BrokerMessage> hangs = message -> false;
 
-    static String dataOf(BrokerMessage message) {
+    public static String dataOf(BrokerMessage message) {
         Matcher data = DATA.matcher(new String(message.data(), StandardCharsets.UTF_8));
         return data.find() ? data.group(1).replace("\"", "") : "";
     }
 
-    List<String> events() {
+    public List<String> events() {
         return messages.stream().map(TestBroker::dataOf).toList();
     }
 

@@ -5,10 +5,12 @@ import static org.assertj.core.api.Assertions.assertThatIllegalStateException;
 import static org.awaitility.Awaitility.await;
 
 import com.zaxxer.hikari.HikariDataSource;
+import dev.inlay.internal.telemetry.InboundObservationContext;
 import dev.inlay.pubsub.CloudEvent;
 import dev.inlay.pubsub.PublishClient;
 import dev.inlay.pubsub.PublishOptions;
-import dev.inlay.telemetry.InboundObservationContext;
+import dev.inlay.spring.internal.transaction.JdbcDatabase;
+import dev.inlay.spring.internal.transaction.JdbcDatabases;
 import io.micrometer.observation.Observation;
 import io.micrometer.observation.ObservationHandler;
 import io.micrometer.observation.ObservationRegistry;

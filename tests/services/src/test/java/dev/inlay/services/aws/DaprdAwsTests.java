@@ -7,7 +7,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.inlay.codec.JsonCodec;
-import dev.inlay.internal.http.HttpServers;
+import dev.inlay.internal.network.http.HttpServers;
 import dev.inlay.pubsub.BrokerMessage;
 import dev.inlay.pubsub.MessageBroker;
 import dev.inlay.pubsub.SubscribeRequest;

@@ -1,15 +1,21 @@
 package dev.inlay.services.aws;
 
-import dev.inlay.RuntimeBuilder;
 import static dev.inlay.testkit.component.Calls.await;
 import static dev.inlay.testkit.component.Calls.result;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.inlay.InlayRuntime;
 import dev.inlay.RuntimeOptions;
-import dev.inlay.app.AppHealth;
 import dev.inlay.component.ComponentManifest;
 import dev.inlay.component.ResourceSource;
+import dev.inlay.internal.app.AppHealth;
+import dev.inlay.internal.boot.RuntimeBuilder;
+import dev.inlay.internal.workflow.EmbeddedWorker;
+import dev.inlay.internal.workflow.LazyWorkflows;
+import dev.inlay.internal.workflow.typed.BeanWorkflows;
+import dev.inlay.internal.workflow.typed.activity.ActivityBean;
+import dev.inlay.internal.workflow.typed.activity.StopPolicy;
+import dev.inlay.internal.workflow.typed.declaration.Proxies;
 import dev.inlay.testkit.component.Calls;
 import dev.inlay.workflow.Activities;
 import dev.inlay.workflow.Run;
@@ -17,12 +23,6 @@ import dev.inlay.workflow.Signal;
 import dev.inlay.workflow.Workflow;
 import dev.inlay.workflow.WorkflowClient;
 import dev.inlay.workflow.WorkflowContext;
-import dev.inlay.workflow.internal.EmbeddedWorker;
-import dev.inlay.workflow.internal.LazyWorkflows;
-import dev.inlay.workflow.internal.typed.BeanWorkflows;
-import dev.inlay.workflow.internal.typed.activity.ActivityBean;
-import dev.inlay.workflow.internal.typed.activity.StopPolicy;
-import dev.inlay.workflow.internal.typed.declaration.Proxies;
 import java.lang.reflect.InvocationHandler;
 import java.lang.reflect.Proxy;
 import java.time.Duration;

@@ -2,7 +2,7 @@ package dev.inlay.services.aws;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import dev.inlay.internal.http.HttpServers;
+import dev.inlay.internal.network.http.HttpServers;
 import dev.inlay.testkit.internal.server.ServerPrograms;
 import dev.inlay.testkit.process.ChildProcess;
 import dev.inlay.testkit.process.FreePorts;

@@ -8,8 +8,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.inlay.codec.JsonCodec;
-import dev.inlay.codec.JsonText;
 import dev.inlay.component.InvalidComponentException;
+import dev.inlay.internal.json.JsonText;
 import dev.inlay.pubsub.BrokerMessage;
 import dev.inlay.pubsub.MessageBroker;
 import dev.inlay.pubsub.SubscribeRequest;

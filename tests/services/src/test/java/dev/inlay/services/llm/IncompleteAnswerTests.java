@@ -11,7 +11,7 @@ import dev.inlay.conversation.ConversationResponse;
 import dev.inlay.conversation.LanguageModel;
 import dev.inlay.conversation.RejectedPromptException;
 import dev.inlay.conversation.ToolCall;
-import dev.inlay.conversation.internal.PlainAnswers;
+import dev.inlay.internal.conversation.PlainAnswers;
 import dev.inlay.testkit.internal.ConsoleOutput;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;

@@ -9,6 +9,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.mongodb.client.model.Filters;
 import com.mongodb.client.model.Updates;
+import dev.inlay.internal.state.QueryScope;
 import dev.inlay.state.Concurrency;
 import dev.inlay.state.Consistency;
 import dev.inlay.state.ExpectedValue;
@@ -27,7 +28,6 @@ import dev.inlay.state.StoreGetResult;
 import dev.inlay.state.StoreOperation;
 import dev.inlay.state.StoreSet;
 import dev.inlay.state.UnexpectedValueException;
-import dev.inlay.state.internal.QueryScope;
 import dev.inlay.testkit.component.Calls;
 import dev.inlay.testkit.component.Failover;
 import dev.inlay.testkit.component.TestManifest;

@@ -1,6 +1,6 @@
 package dev.inlay.services.mqtt;
 
-import static dev.inlay.pubsub.Subscription.Type.PROGRAMMATIC;
+import static dev.inlay.internal.pubsub.Subscription.Type.PROGRAMMATIC;
 import static dev.inlay.services.mqtt.MqttFixture.eventually;
 import static dev.inlay.services.mqtt.MqttFixture.into;
 import static dev.inlay.services.mqtt.MqttFixture.publish;
@@ -14,14 +14,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.inlay.InlayRuntime;
 import dev.inlay.InlayRuntimes;
 import dev.inlay.RuntimeOptions;
-import dev.inlay.app.AppHealth;
 import dev.inlay.component.ComponentManifest;
 import dev.inlay.component.ResourceSource;
+import dev.inlay.internal.app.AppHealth;
+import dev.inlay.internal.pubsub.Subscription.Route;
+import dev.inlay.internal.pubsub.TopicRegistry;
 import dev.inlay.pubsub.BrokerMessage;
 import dev.inlay.pubsub.EventHandler;
 import dev.inlay.pubsub.MessageBroker;
-import dev.inlay.pubsub.Subscription.Route;
-import dev.inlay.pubsub.TopicRegistry;
 import dev.inlay.services.mqtt.MqttFixture.Subscription;
 import dev.inlay.testkit.component.Calls;
 import dev.inlay.testkit.process.TcpProxy;
@@ -287,7 +287,7 @@ class MqttTests {
                 .build();
         runtime.client(TopicRegistry.class)
                 .register(
-                        new dev.inlay.pubsub.Subscription(
+                        new dev.inlay.internal.pubsub.Subscription(
                                 "pubsub",
                                 fixture.name + "/#",
                                 List.of(new Route("", "fail")),

@@ -1,8 +1,8 @@
 package dev.inlay.services.mysql;
 
-import dev.inlay.cluster.internal.ClusterStore;
-import dev.inlay.job.internal.store.JobStore;
-import dev.inlay.job.internal.trigger.Trigger;
+import dev.inlay.internal.cluster.ClusterStore;
+import dev.inlay.internal.job.model.Trigger;
+import dev.inlay.internal.job.store.JobStore;
 import dev.inlay.pubsub.BrokerMessage;
 import dev.inlay.pubsub.MessageBroker;
 import dev.inlay.pubsub.SubscribeRequest;

@@ -4,8 +4,8 @@ import static dev.inlay.testkit.component.Calls.await;
 import static dev.inlay.testkit.component.Calls.result;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.inlay.cluster.internal.ClusterStore;
-import dev.inlay.cluster.internal.mailbox.MailboxStore;
+import dev.inlay.internal.cluster.ClusterStore;
+import dev.inlay.internal.cluster.mailbox.MailboxStore;
 import dev.inlay.testkit.cluster.internal.SqlClusterStoreKit;
 import dev.inlay.testkit.internal.server.MySqlServer;
 import dev.inlay.testkit.internal.server.MySqlServer.Vendor;

@@ -1,12 +1,12 @@
 package dev.inlay.services.mysql;
 
-import dev.inlay.app.JobMessages;
-import dev.inlay.cluster.internal.ClusterStore;
-import dev.inlay.job.internal.cluster.ClusterJobScheduler;
-import dev.inlay.job.internal.store.JobStore;
-import dev.inlay.job.internal.trigger.Trigger;
-import dev.inlay.scheduler.Job;
-import dev.inlay.scheduler.JobScheduler;
+import dev.inlay.internal.app.JobMessages;
+import dev.inlay.internal.cluster.ClusterStore;
+import dev.inlay.internal.job.model.Trigger;
+import dev.inlay.internal.job.scheduler.ClusterJobScheduler;
+import dev.inlay.internal.job.store.JobStore;
+import dev.inlay.internal.schedule.JobScheduler;
+import dev.inlay.internal.schedule.JobSpec;
 import dev.inlay.testkit.component.Calls;
 import dev.inlay.testkit.internal.job.FailedTriggerRules;
 import dev.inlay.testkit.internal.job.JobMethodContract;
@@ -108,7 +108,7 @@ class MySqlJobStoreTests {
         protected void stop() {}
 
         @Override
-        protected void store(Job job, Instant due) {
+        protected void store(JobSpec job, Instant due) {
             var definition = JobMessages.write(job, dev.inlay.protocol.internal.scheduler.Job.newBuilder())
                     .clearData()
                     .build();

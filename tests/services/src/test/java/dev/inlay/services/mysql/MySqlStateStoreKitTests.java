@@ -2,13 +2,13 @@ package dev.inlay.services.mysql;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.inlay.internal.state.IndexUnusableException;
+import dev.inlay.internal.state.IndexedStore;
 import dev.inlay.state.StateStore;
 import dev.inlay.state.StateStoreUnavailableException;
 import dev.inlay.state.StateValue;
 import dev.inlay.state.StoreGet;
 import dev.inlay.state.StoreSet;
-import dev.inlay.state.internal.IndexUnusableException;
-import dev.inlay.state.internal.IndexedStore;
 import dev.inlay.testkit.component.Calls;
 import dev.inlay.testkit.component.Failover;
 import dev.inlay.testkit.internal.server.MySqlServer;

@@ -8,10 +8,10 @@ import static org.assertj.core.api.Assertions.catchThrowable;
 
 import com.google.protobuf.Any;
 import com.google.protobuf.ByteString;
-import dev.inlay.cluster.internal.ClusterStore;
-import dev.inlay.cluster.internal.MemberStore.Acknowledgement;
-import dev.inlay.job.internal.store.JobStore;
-import dev.inlay.job.internal.trigger.Trigger;
+import dev.inlay.internal.cluster.ClusterStore;
+import dev.inlay.internal.cluster.MemberStore.Acknowledgement;
+import dev.inlay.internal.job.model.Trigger;
+import dev.inlay.internal.job.store.JobStore;
 import dev.inlay.lock.LockStore;
 import dev.inlay.pubsub.MessageBroker;
 import dev.inlay.state.StateStore;

@@ -4,10 +4,10 @@ import static dev.inlay.testkit.component.Calls.failureOf;
 import static dev.inlay.testkit.component.Calls.result;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.inlay.cluster.internal.ClusterStore;
-import dev.inlay.job.internal.store.JobStore;
-import dev.inlay.job.internal.trigger.JobKeys;
-import dev.inlay.job.internal.trigger.Trigger;
+import dev.inlay.internal.cluster.ClusterStore;
+import dev.inlay.internal.job.model.JobKeys;
+import dev.inlay.internal.job.model.Trigger;
+import dev.inlay.internal.job.store.JobStore;
 import dev.inlay.pubsub.BrokerMessage;
 import dev.inlay.pubsub.MessageBroker;
 import dev.inlay.state.Concurrency;

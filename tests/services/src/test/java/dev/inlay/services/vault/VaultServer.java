@@ -5,10 +5,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
-import dev.inlay.identity.KeyAlgorithm;
-import dev.inlay.identity.Pem;
-import dev.inlay.identity.SpiffeId;
-import dev.inlay.identity.Svid;
+import dev.inlay.internal.identity.KeyAlgorithm;
+import dev.inlay.internal.identity.Pem;
+import dev.inlay.internal.identity.SpiffeId;
+import dev.inlay.internal.identity.Svid;
 import dev.inlay.testkit.identity.TestAuthority;
 import dev.inlay.testkit.internal.server.ServerPrograms;
 import dev.inlay.testkit.process.ChildProcess;

@@ -8,6 +8,7 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.json.JsonMapper;
 import dev.inlay.codec.CodecException;
 import dev.inlay.codec.JsonCodec;
+import dev.inlay.spring.internal.boot.InlayJacksonAutoConfiguration;
 import java.nio.charset.StandardCharsets;
 import org.junit.jupiter.api.Test;
 import org.springframework.boot.autoconfigure.AutoConfigurations;

@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.mockito.Mockito.mock;
 
 import dev.inlay.secret.SecretClient;
-import dev.inlay.spring.autoconfigure.InlayAutoConfiguration;
-import dev.inlay.spring.autoconfigure.InlayPostgresAutoConfiguration;
+import dev.inlay.spring.internal.runtime.InlayAutoConfiguration;
+import dev.inlay.spring.internal.store.InlayPostgresAutoConfiguration;
 import org.junit.jupiter.api.Test;
 import org.springframework.boot.autoconfigure.AutoConfigurations;
 import org.springframework.boot.autoconfigure.jdbc.JdbcConnectionDetails;

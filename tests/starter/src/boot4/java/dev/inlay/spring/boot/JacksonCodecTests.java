@@ -3,6 +3,7 @@ package dev.inlay.spring.boot;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.inlay.codec.JsonCodec;
+import dev.inlay.spring.internal.boot.InlayJacksonAutoConfiguration;
 import java.nio.charset.StandardCharsets;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;

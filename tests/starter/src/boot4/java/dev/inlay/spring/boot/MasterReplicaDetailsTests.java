@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.inlay.component.redis.RedisAddress;
 import dev.inlay.component.redis.RedisConnectionSettings;
+import dev.inlay.spring.internal.boot.InlayRedisConnectionDetailsAutoConfiguration;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.springframework.boot.autoconfigure.AutoConfigurations;

@@ -3,7 +3,7 @@ package dev.inlay.spring.actor;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.inlay.actor.ActorClient;
-import dev.inlay.api.ApiServers;
+import dev.inlay.internal.network.ApiServers;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;

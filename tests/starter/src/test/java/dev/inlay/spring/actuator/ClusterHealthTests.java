@@ -5,10 +5,10 @@ import static org.mockito.Mockito.mock;
 import static org.mockito.Mockito.when;
 
 import dev.inlay.InlayRuntime;
-import dev.inlay.cluster.ClusterStatus;
 import dev.inlay.component.ComponentStatus;
-import dev.inlay.spring.health.ComponentHealth;
-import dev.inlay.spring.health.ComponentHealthCheck;
+import dev.inlay.internal.cluster.ClusterStatus;
+import dev.inlay.spring.internal.actuator.ComponentHealth;
+import dev.inlay.spring.internal.actuator.ComponentHealthCheck;
 import dev.inlay.time.TimeSource;
 import java.time.Duration;
 import java.util.List;

@@ -1,8 +1,8 @@
 package dev.inlay.spring.apps;
 
-import dev.inlay.RuntimeBuilder;
 import dev.inlay.codec.JsonCodec;
-import dev.inlay.peer.ServiceAddresses;
+import dev.inlay.internal.boot.RuntimeBuilder;
+import dev.inlay.internal.peer.ServiceAddresses;
 import dev.inlay.spring.InlayRuntimeCustomizer;
 import dev.inlay.testkit.wire.EchoApplication;
 import java.nio.charset.StandardCharsets;

@@ -14,6 +14,7 @@ import dev.inlay.lock.BlockingLockClient;
 import dev.inlay.pubsub.BlockingPublishClient;
 import dev.inlay.secret.BlockingSecretClient;
 import dev.inlay.secret.SecretClient;
+import dev.inlay.spring.internal.runtime.InlayAutoConfiguration;
 import dev.inlay.spring.internal.workflow.InlayWorkflowAutoConfiguration;
 import dev.inlay.state.BlockingStateClient;
 import dev.inlay.state.StateClient;

@@ -5,6 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.inlay.InlayRuntime;
 import dev.inlay.component.ComponentStatus;
 import dev.inlay.pubsub.PublishClient;
+import dev.inlay.spring.internal.redis.InlayRedisAutoConfiguration;
+import dev.inlay.spring.internal.runtime.InlayAutoConfiguration;
 import dev.inlay.testkit.redis.EmbeddedRedis;
 import java.nio.file.Path;
 import java.time.Duration;

@@ -5,6 +5,8 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.inlay.lock.BlockingLockClient;
 import dev.inlay.lock.LockClient;
+import dev.inlay.spring.internal.redis.InlayRedisAutoConfiguration;
+import dev.inlay.spring.internal.runtime.InlayAutoConfiguration;
 import dev.inlay.testkit.redis.EmbeddedRedis;
 import java.io.IOException;
 import java.nio.file.Path;

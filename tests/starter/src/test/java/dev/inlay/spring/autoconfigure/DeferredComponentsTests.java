@@ -12,6 +12,8 @@ import dev.inlay.pubsub.BlockingPublishClient;
 import dev.inlay.pubsub.PublishClient;
 import dev.inlay.pubsub.Topic;
 import dev.inlay.spring.InlayRuntimeCustomizer;
+import dev.inlay.spring.internal.method.InlayMethodAutoConfiguration;
+import dev.inlay.spring.internal.runtime.InlayAutoConfiguration;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

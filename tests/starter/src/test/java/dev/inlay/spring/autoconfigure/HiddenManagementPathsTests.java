@@ -2,12 +2,13 @@ package dev.inlay.spring.autoconfigure;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.inlay.app.AppChannel;
+import dev.inlay.internal.app.AppChannel;
 import dev.inlay.message.InvokeRequest;
 import dev.inlay.message.InvokeResponse;
 import dev.inlay.message.MessageBody;
 import dev.inlay.message.MessageHeaders;
-import dev.inlay.spring.serving.HiddenPaths;
+import dev.inlay.spring.internal.actuator.InlayManagementAutoConfiguration;
+import dev.inlay.spring.internal.serving.HiddenPaths;
 import java.time.Duration;
 import java.util.List;
 import java.util.Objects;

@@ -4,7 +4,8 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.inlay.spring.BootClasses;
-import dev.inlay.spring.boot.InlayJacksonAutoConfiguration;
+import dev.inlay.spring.internal.boot.InlayJacksonAutoConfiguration;
+import dev.inlay.spring.internal.runtime.InlayAutoConfiguration;
 import dev.inlay.state.BlockingStateClient;
 import dev.inlay.state.StateClient;
 import org.junit.jupiter.api.Test;

@@ -7,6 +7,7 @@ import dev.inlay.InlayRuntime;
 import dev.inlay.component.ComponentInitException;
 import dev.inlay.component.ComponentStatus;
 import dev.inlay.component.ComponentStatus.State;
+import dev.inlay.spring.internal.runtime.InlayAutoConfiguration;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;

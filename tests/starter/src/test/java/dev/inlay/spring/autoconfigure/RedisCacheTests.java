@@ -8,6 +8,8 @@ import dev.inlay.InlayRuntime;
 import dev.inlay.job.JobClient;
 import dev.inlay.lock.LockClient;
 import dev.inlay.pubsub.PublishClient;
+import dev.inlay.spring.internal.redis.InlayRedisAutoConfiguration;
+import dev.inlay.spring.internal.runtime.InlayAutoConfiguration;
 import dev.inlay.state.StateClient;
 import dev.inlay.testkit.process.FreePorts;
 import dev.inlay.testkit.redis.EmbeddedRedis;

@@ -5,8 +5,8 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import dev.inlay.configuration.ConfigurationClient;
-import dev.inlay.spring.autoconfigure.InlayAutoConfiguration;
-import dev.inlay.spring.autoconfigure.InlayRedisAutoConfiguration;
+import dev.inlay.spring.internal.redis.InlayRedisAutoConfiguration;
+import dev.inlay.spring.internal.runtime.InlayAutoConfiguration;
 import dev.inlay.testkit.component.Calls;
 import dev.inlay.testkit.controlplane.FakeControlPlane;
 import dev.inlay.testkit.process.FreePorts;

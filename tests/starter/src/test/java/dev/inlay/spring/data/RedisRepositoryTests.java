@@ -51,7 +51,7 @@ class RedisRepositoryTests extends RepositoryRules {
     }
 
     @Override
-    ConfigurableApplicationContext application() {
+    public ConfigurableApplicationContext application() {
         return Objects.requireNonNull(application);
     }
 

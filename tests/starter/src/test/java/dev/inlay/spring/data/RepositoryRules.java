@@ -28,7 +28,7 @@ import org.springframework.data.domain.Sort;
 import org.springframework.data.keyvalue.annotation.KeySpace;
 
 /** What repositories do on every store. */
-abstract class RepositoryRules {
+public abstract class RepositoryRules {
 
     /** Mutable, with a counter as its version. Its key space differs from that of the tickets only in case. */
     @KeySpace("Ticket")
@@ -45,9 +45,9 @@ abstract class RepositoryRules {
 
     interface Stocks extends StateRepository<Stock, Long> {}
 
-    abstract ApplicationContext application();
+    public abstract ApplicationContext application();
 
-    Tickets tickets() {
+    public Tickets tickets() {
         return application().getBean(Tickets.class);
     }
 
@@ -55,12 +55,12 @@ abstract class RepositoryRules {
         return application().getBean(Stocks.class);
     }
 
-    BlockingStateClient state() {
+    public BlockingStateClient state() {
         return application().getBean(StateClient.class).blocking();
     }
 
     /** Writes the tickets 000, 001, and so on, as another program would. */
-    void fill(int count) {
+    public void fill(int count) {
         state().saveAll(IntStream.range(0, count)
                 .boxed()
                 .collect(Collectors.toMap(

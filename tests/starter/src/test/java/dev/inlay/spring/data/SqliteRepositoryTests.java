@@ -2,6 +2,7 @@ package dev.inlay.spring.data;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.inlay.spring.internal.data.StateRepositoryTests;
 import java.nio.file.Path;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
@@ -40,7 +41,7 @@ class SqliteRepositoryTests extends RepositoryRules {
     }
 
     @Override
-    ConfigurableApplicationContext application() {
+    public ConfigurableApplicationContext application() {
         return Objects.requireNonNull(application);
     }
 

@@ -6,13 +6,13 @@ import org.springframework.data.annotation.Version;
 import org.springframework.data.keyvalue.annotation.KeySpace;
 
 @KeySpace("ticket")
-record Ticket(
+public record Ticket(
         @Id String id,
         String owner,
         int votes,
         @Version @Nullable String version) {
 
-    Ticket withVote() {
+    public Ticket withVote() {
         return new Ticket(id, owner, votes + 1, version);
     }
 }

@@ -2,7 +2,7 @@ package dev.inlay.spring.data;
 
 import java.util.List;
 
-interface Tickets extends StateRepository<Ticket, String> {
+public interface Tickets extends StateRepository<Ticket, String> {
 
     List<Ticket> findByOwnerOrderByVotesDesc(String owner);
 }

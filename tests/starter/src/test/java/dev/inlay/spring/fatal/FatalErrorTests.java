@@ -26,7 +26,7 @@ import dev.inlay.message.InvokeResponse;
 import dev.inlay.pubsub.PublishClient;
 import dev.inlay.pubsub.Topic;
 import dev.inlay.scheduler.FailurePolicy;
-import dev.inlay.spring.serving.HandlerAppChannel;
+import dev.inlay.spring.internal.serving.HandlerAppChannel;
 import dev.inlay.state.StateClient;
 import java.time.Duration;
 import java.util.Map;

@@ -5,11 +5,11 @@ import static org.assertj.core.api.Assertions.assertThatIllegalStateException;
 import static org.awaitility.Awaitility.await;
 
 import dev.inlay.InlayRuntime;
+import dev.inlay.internal.job.client.RawJobClient;
 import dev.inlay.job.Job;
 import dev.inlay.job.JobClient;
 import dev.inlay.job.JobName;
 import dev.inlay.job.JobOptions;
-import dev.inlay.job.RawJobClient;
 import dev.inlay.job.ScheduledJob;
 import java.nio.file.Path;
 import java.time.Duration;

@@ -9,8 +9,9 @@ import dev.inlay.job.JobClient;
 import dev.inlay.job.JobMethodStatus;
 import dev.inlay.job.TaskFailure;
 import dev.inlay.spring.BootClasses;
-import dev.inlay.spring.autoconfigure.InlayAutoConfiguration;
-import dev.inlay.spring.autoconfigure.InlayMethodAutoConfiguration;
+import dev.inlay.spring.internal.job.JobMethodKind;
+import dev.inlay.spring.internal.method.InlayMethodAutoConfiguration;
+import dev.inlay.spring.internal.runtime.InlayAutoConfiguration;
 import dev.inlay.spring.job.elsewhere.BaseInOtherPackage;
 import java.io.IOException;
 import java.util.List;
@@ -128,7 +129,7 @@ class DurableDeclarationTests {
     void anInheritedJobHasTheNameOfItsBeanAndMistakesAreWarned(CapturedOutput log) {
         runner.withBean(Reporting.class)
                 .withPropertyValues("inlay.jobs.exclude=typo")
-                .run(context -> assertThat(context.getBean(JobMethods.class).schedules())
+                .run(context -> assertThat(context.getBean(JobMethodKind.class).schedules())
                         .isEqualTo(Map.of("Reporting.pay", "@spring 0 0 9 1-7 * MON")));
 
         assertThat(log).contains("replace @Job with @Durable", "inlay.jobs.exclude has 'typo'");
@@ -161,7 +162,7 @@ class DurableDeclarationTests {
         runner.withBean(Enabled.class)
                 .withBean("east", Reports.class)
                 .withBean("west", Reports.class)
-                .run(context -> assertThat(context.getBean(JobMethods.class).schedules())
+                .run(context -> assertThat(context.getBean(JobMethodKind.class).schedules())
                         .containsOnlyKeys("east.send", "west.send"));
     }
 
@@ -180,7 +181,7 @@ class DurableDeclarationTests {
     void withoutEnableSchedulingNothingIsScheduled(CapturedOutput log) {
         runner.withBean(Reports.class)
                 .run(context ->
-                        assertThat(context.getBean(JobMethods.class).declared()).isEmpty());
+                        assertThat(context.getBean(JobMethodKind.class).declared()).isEmpty());
 
         assertThat(log).contains("does not run the @Scheduled method 'Reports.send'");
     }

@@ -2,12 +2,12 @@ package dev.inlay.spring.job;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.inlay.app.AppChannel;
-import dev.inlay.app.internal.RouteHeader;
+import dev.inlay.internal.app.AppChannel;
+import dev.inlay.internal.app.RouteHeader;
 import dev.inlay.message.InvokeRequest;
 import dev.inlay.message.InvokeResponse;
 import dev.inlay.spring.apps.TestApplications;
-import dev.inlay.spring.serving.HiddenPaths;
+import dev.inlay.spring.internal.serving.HiddenPaths;
 import java.time.Duration;
 import java.util.List;
 import java.util.Objects;

@@ -3,8 +3,8 @@ package dev.inlay.spring.job;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.inlay.internal.schedule.CronDifference;
+import dev.inlay.internal.schedule.TriggerTimes;
 import dev.inlay.job.JobOptions;
-import dev.inlay.scheduler.TriggerTimes;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.LocalDate;

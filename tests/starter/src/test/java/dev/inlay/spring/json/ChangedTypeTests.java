@@ -10,7 +10,7 @@ import com.fasterxml.jackson.annotation.JsonTypeInfo;
 import com.fasterxml.jackson.annotation.JsonTypeName;
 import dev.inlay.codec.CodecException;
 import dev.inlay.codec.JsonCodec;
-import dev.inlay.spring.boot.InlayJacksonAutoConfiguration;
+import dev.inlay.spring.internal.boot.InlayJacksonAutoConfiguration;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.springframework.boot.autoconfigure.AutoConfigurations;

@@ -3,13 +3,13 @@ package dev.inlay.spring.payload;
 import static org.awaitility.Awaitility.await;
 
 import dev.inlay.InlayRuntime;
-import dev.inlay.RuntimeBuilder;
 import dev.inlay.RuntimeOptions;
-import dev.inlay.api.ApiServers;
-import dev.inlay.app.AppChannels;
-import dev.inlay.app.AppConnection;
-import dev.inlay.app.AppOptions;
 import dev.inlay.codec.JsonCodec;
+import dev.inlay.internal.app.AppOptions;
+import dev.inlay.internal.boot.RuntimeBuilder;
+import dev.inlay.internal.network.ApiServers;
+import dev.inlay.internal.network.app.AppChannels;
+import dev.inlay.internal.network.app.AppConnection;
 import dev.inlay.spring.apps.ApplicationLauncher;
 import dev.inlay.time.TimeSource;
 import io.grpc.ManagedChannel;

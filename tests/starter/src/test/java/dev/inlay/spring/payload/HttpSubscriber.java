@@ -3,7 +3,7 @@ package dev.inlay.spring.payload;
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import dev.inlay.codec.JsonText;
+import dev.inlay.internal.json.JsonText;
 import io.cloudevents.CloudEventData;
 import io.cloudevents.jackson.JsonCloudEventData;
 import io.cloudevents.jackson.JsonFormat;

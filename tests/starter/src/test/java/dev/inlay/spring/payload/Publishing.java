@@ -5,14 +5,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.protobuf.ByteString;
 import dev.inlay.codec.JsonCodec;
+import dev.inlay.internal.pubsub.EventPreparation;
+import dev.inlay.internal.pubsub.RawPublishClient;
 import dev.inlay.message.MessageHeaders;
 import dev.inlay.pubsub.BrokerMessage;
 import dev.inlay.pubsub.CloudEvent;
-import dev.inlay.pubsub.EventPreparation;
 import dev.inlay.pubsub.PublishClient;
 import dev.inlay.pubsub.PublishOptions;
 import dev.inlay.pubsub.PublishRequest;
-import dev.inlay.pubsub.RawPublishClient;
 import io.cloudevents.core.builder.CloudEventBuilder;
 import io.cloudevents.jackson.JsonFormat;
 import io.dapr.v1.DaprGrpc;

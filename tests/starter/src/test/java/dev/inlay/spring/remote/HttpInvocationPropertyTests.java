@@ -2,7 +2,7 @@ package dev.inlay.spring.remote;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.inlay.api.ApiServers;
+import dev.inlay.internal.network.ApiServers;
 import dev.inlay.spring.apps.ApplicationLauncher;
 import java.io.ByteArrayInputStream;
 import java.net.InetSocketAddress;

@@ -3,13 +3,15 @@ package dev.inlay.spring.serving;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
-import dev.inlay.app.AppConfiguration;
-import dev.inlay.app.ConfigurationRequest;
 import dev.inlay.error.InlayException;
+import dev.inlay.internal.app.AppConfiguration;
+import dev.inlay.internal.app.ConfigurationRequest;
 import dev.inlay.message.InvokeRequest;
 import dev.inlay.message.InvokeResponse;
 import dev.inlay.message.MessageBody;
 import dev.inlay.message.MessageHeaders;
+import dev.inlay.spring.internal.serving.ApplicationWebServer;
+import dev.inlay.spring.internal.serving.LoopbackAppChannel;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.List;

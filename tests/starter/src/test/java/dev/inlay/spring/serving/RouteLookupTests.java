@@ -3,7 +3,7 @@ package dev.inlay.spring.serving;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import dev.inlay.app.AppChannel;
+import dev.inlay.internal.app.AppChannel;
 import dev.inlay.job.BlockingJobClient;
 import dev.inlay.job.JobClient;
 import dev.inlay.job.JobOptions;

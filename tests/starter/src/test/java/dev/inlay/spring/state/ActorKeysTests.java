@@ -6,25 +6,25 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import dev.inlay.InlayRuntime;
-import dev.inlay.RuntimeBuilder;
 import dev.inlay.RuntimeOptions;
 import dev.inlay.actor.ActorKey;
-import dev.inlay.actor.RawActorClient;
-import dev.inlay.actor.RawActorClient.StateChange;
-import dev.inlay.app.AppHealth;
 import dev.inlay.component.InvalidManifestException;
 import dev.inlay.component.local.secret.FileSecretStoreFactory;
 import dev.inlay.component.sqlite.SqliteStateStoreFactory;
 import dev.inlay.error.ActorError;
 import dev.inlay.error.InlayException;
+import dev.inlay.internal.actor.RawActorClient;
+import dev.inlay.internal.actor.RawActorClient.StateChange;
+import dev.inlay.internal.app.AppHealth;
+import dev.inlay.internal.boot.RuntimeBuilder;
+import dev.inlay.internal.schedule.JobData;
+import dev.inlay.internal.schedule.JobKey;
+import dev.inlay.internal.schedule.JobSpec;
+import dev.inlay.internal.schedule.JobTarget;
 import dev.inlay.message.InvokeRequest;
 import dev.inlay.message.InvokeResponse;
 import dev.inlay.message.MessageBody;
 import dev.inlay.message.MessageHeaders;
-import dev.inlay.scheduler.Job;
-import dev.inlay.scheduler.JobData;
-import dev.inlay.scheduler.JobKey;
-import dev.inlay.scheduler.JobTarget;
 import dev.inlay.state.StateStore;
 import dev.inlay.state.StateValue;
 import dev.inlay.state.StoreGet;
@@ -200,7 +200,7 @@ class ActorKeysTests {
 
     private static void remind(RawActorClient actors) {
         JobKey reminder = new JobKey(new JobTarget.Actor("Cart", "42"), "expire");
-        actors.createReminder(new Job(reminder, "@every 1h", "1h", null, null, NOTE, null), true)
+        actors.createReminder(new JobSpec(reminder, "@every 1h", "1h", null, null, NOTE, null), true)
                 .block(LIMIT);
     }
 
@@ -209,7 +209,7 @@ class ActorKeysTests {
         RawActorClient plain = start(KEY, FOR_DAPRD);
         change(plain, ACTOR, "items", "\"tea\"");
         JobKey reminder = new JobKey(new JobTarget.Actor("Cart", "42"), "expire");
-        plain.createReminder(new Job(reminder, "@every 1h", "1h", null, null, JobData.NONE, null), true)
+        plain.createReminder(new JobSpec(reminder, "@every 1h", "1h", null, null, JobData.NONE, null), true)
                 .block(LIMIT);
         assertThat(stored(ITEMS)).isEqualTo("\"tea\"");
 
@@ -224,7 +224,7 @@ class ActorKeysTests {
         assertThatThrownBy(() -> read(strict, ACTOR))
                 .hasMessageContaining("encryptPlainValues")
                 .hasMessageNotContaining("milk");
-        assertThat(strict.getReminder(ACTOR, "expire").map(Job::key).block(LIMIT))
+        assertThat(strict.getReminder(ACTOR, "expire").map(JobSpec::key).block(LIMIT))
                 .isEqualTo(reminder);
         assertThat(read(start(KEY, ENCRYPT, MIGRATE), ACTOR)).isEqualTo("\"milk\"");
     }

@@ -5,11 +5,11 @@ import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 import static org.awaitility.Awaitility.await;
 
 import dev.inlay.InlayRuntime;
+import dev.inlay.internal.pubsub.RawPublishClient;
+import dev.inlay.internal.pubsub.Subscription;
 import dev.inlay.pubsub.PublishClient;
-import dev.inlay.pubsub.RawPublishClient;
-import dev.inlay.pubsub.Subscription;
 import dev.inlay.pubsub.Topic;
-import dev.inlay.spring.autoconfigure.InlayMethodAutoConfiguration;
+import dev.inlay.spring.internal.method.InlayMethodAutoConfiguration;
 import dev.inlay.spring.test.TestEvents;
 import java.io.IOException;
 import java.nio.file.Files;

@@ -2,8 +2,8 @@ package dev.inlay.test.applications;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.inlay.spring.autoconfigure.InlayAutoConfiguration;
-import dev.inlay.spring.autoconfigure.InlayPostgresAutoConfiguration;
+import dev.inlay.spring.internal.runtime.InlayAutoConfiguration;
+import dev.inlay.spring.internal.store.InlayPostgresAutoConfiguration;
 import dev.inlay.spring.internal.workflow.InlayWorkflowAutoConfiguration;
 import dev.inlay.spring.internal.workflow.WorkflowType;
 import dev.inlay.workflow.Activities;

@@ -3,7 +3,7 @@ package dev.inlay.test.discarded;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.inlay.pubsub.PublishClient;
-import dev.inlay.spring.autoconfigure.InlayAutoConfiguration;
+import dev.inlay.spring.internal.runtime.InlayAutoConfiguration;
 import dev.inlay.state.StateClient;
 import java.util.List;
 import org.junit.jupiter.api.Test;

@@ -4,6 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 
 import dev.inlay.InlayRuntime;
+import dev.inlay.internal.job.model.TaskNames;
+import dev.inlay.internal.schedule.FailedTriggers;
 import dev.inlay.job.BlockingJobClient;
 import dev.inlay.job.JobClient;
 import dev.inlay.job.OnDuplicate;
@@ -11,8 +13,6 @@ import dev.inlay.job.TaskFailure;
 import dev.inlay.job.TaskOptions;
 import dev.inlay.job.TaskQuery;
 import dev.inlay.job.TaskState;
-import dev.inlay.job.internal.trigger.TaskNames;
-import dev.inlay.scheduler.FailedTriggers;
 import dev.inlay.test.TestTime;
 import dev.inlay.test.jobs.Office.Calls;
 import dev.inlay.test.jobs.Office.Letter;

@@ -5,9 +5,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.inlay.InlayRuntime;
+import dev.inlay.internal.lock.RawLockClient;
 import dev.inlay.lock.BlockingHeldLock;
 import dev.inlay.lock.LockClient;
-import dev.inlay.lock.RawLockClient;
 import dev.inlay.test.TestFaults;
 import dev.inlay.test.TestTime;
 import java.time.Duration;

@@ -2,7 +2,7 @@ package dev.inlay.test.startup;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.inlay.spring.autoconfigure.InlayAutoConfiguration;
+import dev.inlay.spring.internal.runtime.InlayAutoConfiguration;
 import dev.inlay.spring.internal.workflow.InlayWorkflowAutoConfiguration;
 import dev.inlay.spring.internal.workflow.WorkflowType;
 import dev.inlay.state.StateClient;

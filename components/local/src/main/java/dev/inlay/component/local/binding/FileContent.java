@@ -4,8 +4,8 @@ import static dev.inlay.binding.BindingException.invalidRequest;
 
 import dev.inlay.binding.BindingException;
 import dev.inlay.binding.BindingRequest;
-import dev.inlay.binding.internal.DataOrigin;
 import dev.inlay.component.ComponentContext;
+import dev.inlay.internal.binding.DataOrigin;
 import dev.inlay.internal.text.BooleanText;
 import dev.inlay.internal.text.PaddedBase64;
 import dev.inlay.internal.text.QuotedText;

@@ -2,7 +2,6 @@ package dev.inlay.component.local.conversation;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import dev.inlay.codec.JsonText;
 import dev.inlay.conversation.ConversationMessage;
 import dev.inlay.conversation.ConversationRequest;
 import dev.inlay.conversation.ConversationResponse;
@@ -11,6 +10,7 @@ import dev.inlay.conversation.LanguageModel;
 import dev.inlay.conversation.RejectedPromptException;
 import dev.inlay.conversation.TokenUsage;
 import dev.inlay.conversation.ToolCall;
+import dev.inlay.internal.json.JsonText;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;

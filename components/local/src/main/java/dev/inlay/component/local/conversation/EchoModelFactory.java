@@ -4,7 +4,7 @@ import dev.inlay.component.Component;
 import dev.inlay.component.ComponentContext;
 import dev.inlay.component.ComponentFactory;
 import dev.inlay.component.MetadataField;
-import dev.inlay.conversation.internal.service.ModelSettings;
+import dev.inlay.internal.conversation.ModelSettings;
 import java.util.List;
 import java.util.Objects;
 

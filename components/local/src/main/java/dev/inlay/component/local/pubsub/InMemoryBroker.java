@@ -1,12 +1,12 @@
 package dev.inlay.component.local.pubsub;
 
-import dev.inlay.error.ErrorMessages;
 import dev.inlay.internal.concurrent.QueueLimit;
 import dev.inlay.internal.delivery.AfterFailure;
 import dev.inlay.internal.delivery.Backoff;
 import dev.inlay.internal.delivery.DeliveryEngine;
 import dev.inlay.internal.delivery.DeliverySettings;
 import dev.inlay.internal.delivery.EventSource;
+import dev.inlay.internal.error.ErrorMessages;
 import dev.inlay.pubsub.BrokerMessage;
 import dev.inlay.pubsub.MessageBroker;
 import dev.inlay.pubsub.SubscribeRequest;

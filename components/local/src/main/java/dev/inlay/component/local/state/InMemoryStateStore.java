@@ -1,7 +1,9 @@
 package dev.inlay.component.local.state;
 
 import dev.inlay.codec.JsonCodec;
-import dev.inlay.message.RandomIds;
+import dev.inlay.internal.message.RandomIds;
+import dev.inlay.internal.state.JoinableStore;
+import dev.inlay.internal.state.SqlTransaction;
 import dev.inlay.state.Concurrency;
 import dev.inlay.state.EtagMismatchException;
 import dev.inlay.state.ExpectedValue;
@@ -15,8 +17,6 @@ import dev.inlay.state.StoreOperation;
 import dev.inlay.state.StoreSet;
 import dev.inlay.state.StoredValue;
 import dev.inlay.state.UnexpectedValueException;
-import dev.inlay.state.internal.JoinableStore;
-import dev.inlay.state.internal.SqlTransaction;
 import dev.inlay.time.TimeSource;
 import java.time.Duration;
 import java.time.Instant;

@@ -1,5 +1,6 @@
 package dev.inlay.component.local.state;
 
+import dev.inlay.internal.state.SqlTransaction;
 import dev.inlay.state.ExpectedValue;
 import dev.inlay.state.StateFeature;
 import dev.inlay.state.StateQuery;
@@ -10,7 +11,6 @@ import dev.inlay.state.StoreGet;
 import dev.inlay.state.StoreOperation;
 import dev.inlay.state.StoreSet;
 import dev.inlay.state.StoredValue;
-import dev.inlay.state.internal.SqlTransaction;
 import java.util.List;
 import java.util.Set;
 import reactor.core.publisher.Flux;

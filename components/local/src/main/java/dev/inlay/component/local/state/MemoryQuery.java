@@ -2,6 +2,7 @@ package dev.inlay.component.local.state;
 
 import dev.inlay.codec.CodecException;
 import dev.inlay.codec.JsonCodec;
+import dev.inlay.internal.state.QueryTimes;
 import dev.inlay.state.StateQuery;
 import dev.inlay.state.StateQuery.And;
 import dev.inlay.state.StateQuery.Compare;
@@ -12,7 +13,6 @@ import dev.inlay.state.StateQuery.Sort;
 import dev.inlay.state.StateQueryResult;
 import dev.inlay.state.StoreGetResult;
 import dev.inlay.state.StoredValue;
-import dev.inlay.state.internal.QueryTimes;
 import java.math.BigDecimal;
 import java.util.ArrayList;
 import java.util.Collections;

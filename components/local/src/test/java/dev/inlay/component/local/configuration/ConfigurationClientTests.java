@@ -1,6 +1,5 @@
 package dev.inlay.component.local.configuration;
 
-import dev.inlay.RuntimeBuilder;
 import static dev.inlay.testkit.component.Calls.await;
 import static dev.inlay.testkit.component.Calls.failureOf;
 import static dev.inlay.testkit.component.Calls.result;
@@ -10,21 +9,22 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.inlay.InlayRuntime;
 import dev.inlay.RuntimeOptions;
-import dev.inlay.app.AppHealth;
 import dev.inlay.component.ComponentContext;
 import dev.inlay.component.ComponentFactory;
 import dev.inlay.component.MetadataField;
-import dev.inlay.component.reload.ReloadListener;
-import dev.inlay.component.reload.ResourceChange;
 import dev.inlay.configuration.ConfigurationClient;
 import dev.inlay.configuration.ConfigurationItem;
 import dev.inlay.configuration.ConfigurationStore;
-import dev.inlay.configuration.internal.ApiSubscriptions;
+import dev.inlay.internal.app.AppHealth;
+import dev.inlay.internal.boot.RuntimeBuilder;
+import dev.inlay.internal.component.reload.ReloadListener;
+import dev.inlay.internal.component.reload.ResourceChange;
+import dev.inlay.internal.configuration.ApiSubscriptions;
+import dev.inlay.internal.telemetry.ComponentObservation;
+import dev.inlay.internal.telemetry.Telemetry;
 import dev.inlay.message.InvokeResponse;
 import dev.inlay.message.MessageBody;
 import dev.inlay.message.MessageHeaders;
-import dev.inlay.telemetry.ComponentObservation;
-import dev.inlay.telemetry.Telemetry;
 import dev.inlay.testkit.component.Calls;
 import dev.inlay.time.TimeSource;
 import java.io.IOException;

@@ -1,6 +1,5 @@
 package dev.inlay.component.local.lock;
 
-import dev.inlay.RuntimeBuilder;
 import static dev.inlay.testkit.component.Calls.await;
 import static dev.inlay.testkit.component.Calls.failureOf;
 import static dev.inlay.testkit.component.Calls.result;
@@ -15,15 +14,16 @@ import dev.inlay.component.ComponentFactory;
 import dev.inlay.component.ComponentManifest;
 import dev.inlay.component.MetadataField;
 import dev.inlay.component.ResourceSource;
-import dev.inlay.component.reload.ReloadListener;
-import dev.inlay.component.reload.ResourceChange;
 import dev.inlay.error.InlayException;
 import dev.inlay.error.LockError;
+import dev.inlay.internal.boot.RuntimeBuilder;
+import dev.inlay.internal.component.reload.ReloadListener;
+import dev.inlay.internal.component.reload.ResourceChange;
+import dev.inlay.internal.lock.RawLockClient;
 import dev.inlay.lock.BlockingHeldLock;
 import dev.inlay.lock.HeldLock;
 import dev.inlay.lock.LockClient;
 import dev.inlay.lock.LockStore;
-import dev.inlay.lock.RawLockClient;
 import dev.inlay.lock.UnlockStatus;
 import dev.inlay.testkit.component.Calls;
 import dev.inlay.time.TimeSource;

@@ -1,7 +1,7 @@
 package dev.inlay.component.middleware.oauth;
 
 import com.nimbusds.jwt.SignedJWT;
-import dev.inlay.component.middleware.Responses;
+import dev.inlay.component.middleware.MiddlewareResponses;
 import dev.inlay.message.InvokeRequest;
 import dev.inlay.message.InvokeResponse;
 import dev.inlay.middleware.HttpMiddleware;
@@ -20,10 +20,10 @@ final class BearerMiddleware implements HttpMiddleware {
     private static final String PREFIX = "bearer ";
 
     private final ProviderClient http;
-    private final KeySource keys;
+    private final IssuerKeys keys;
     private final TokenVerifier verifier;
 
-    BearerMiddleware(ProviderClient http, KeySource keys, TokenVerifier verifier) {
+    BearerMiddleware(ProviderClient http, IssuerKeys keys, TokenVerifier verifier) {
         this.http = http;
         this.keys = keys;
         this.verifier = verifier;
@@ -64,7 +64,7 @@ final class BearerMiddleware implements HttpMiddleware {
 
     private static Mono<InvokeResponse> reject(InvokeRequest request, int status, String text) {
         request.body().release();
-        return Mono.just(Responses.text(status, text));
+        return Mono.just(MiddlewareResponses.text(status, text));
     }
 
     private static @Nullable SignedJWT tokenOf(InvokeRequest request) {

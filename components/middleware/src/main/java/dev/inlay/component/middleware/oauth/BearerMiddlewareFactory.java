@@ -34,7 +34,7 @@ public final class BearerMiddlewareFactory implements ComponentFactory {
         ProviderClient http = new ProviderClient(context.time());
         return new BearerMiddleware(
                 http,
-                new KeySource(http, issuer, metadata.find(JWKS_URL), context.time()),
+                new IssuerKeys(http, issuer, metadata.find(JWKS_URL), context.time()),
                 new TokenVerifier(issuer, metadata.get(AUDIENCE), context.time()));
     }
 }

@@ -1,7 +1,7 @@
 package dev.inlay.component.middleware.oauth;
 
-import dev.inlay.component.middleware.Responses;
-import dev.inlay.internal.oauth.TokenForm;
+import dev.inlay.component.middleware.MiddlewareResponses;
+import dev.inlay.internal.network.oauth.TokenForm;
 import dev.inlay.message.InvokeRequest;
 import dev.inlay.message.InvokeResponse;
 import dev.inlay.middleware.HttpMiddleware;
@@ -76,7 +76,7 @@ final class ClientCredentialsMiddleware implements HttpMiddleware {
 
     private static Mono<InvokeResponse> reject(InvokeRequest asked) {
         asked.body().release();
-        return Mono.just(Responses.text(500, "Internal Server Error"));
+        return Mono.just(MiddlewareResponses.text(500, "Internal Server Error"));
     }
 
     private Mono<Token> token() {

@@ -5,7 +5,7 @@ import dev.inlay.component.ComponentFactory;
 import dev.inlay.component.ComponentMetadata;
 import dev.inlay.component.MetadataField;
 import dev.inlay.component.middleware.QueryValues;
-import dev.inlay.internal.oauth.TokenForm;
+import dev.inlay.internal.network.oauth.TokenForm;
 import dev.inlay.middleware.HttpMiddleware;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -55,7 +55,7 @@ public final class ClientCredentialsMiddlewareFactory implements ComponentFactor
         if (more != null) {
             QueryValues.parse(more).forEachFirst(parameters::put);
         }
-        TokenForm form = TokenForm.clientCredentials(Scopes.of(metadata.get(SCOPES)), parameters);
+        TokenForm form = TokenForm.clientCredentials(OAuthScopes.of(metadata.get(SCOPES)), parameters);
         return new ClientCredentialsMiddleware(
                 metadata.get(HEADER_NAME), PathFilter.of(metadata), http, endpoint, form, context.time());
     }

@@ -1,8 +1,8 @@
 package dev.inlay.component.middleware.oauth;
 
+import dev.inlay.component.middleware.MiddlewareResponses;
 import dev.inlay.component.middleware.QueryValues;
-import dev.inlay.component.middleware.Responses;
-import dev.inlay.internal.oauth.TokenForm;
+import dev.inlay.internal.network.oauth.TokenForm;
 import dev.inlay.message.InvokeRequest;
 import dev.inlay.message.InvokeResponse;
 import dev.inlay.message.MessageBody;
@@ -40,10 +40,10 @@ final class OAuth2Middleware implements HttpMiddleware {
     private final PathFilter paths;
     private final ProviderClient http;
     private final TokenEndpoint tokens;
-    private final Sessions sessions;
+    private final BrowserSessions sessions;
 
     OAuth2Middleware(
-            OAuth2Settings settings, PathFilter paths, ProviderClient http, TokenEndpoint tokens, Sessions sessions) {
+            OAuth2Settings settings, PathFilter paths, ProviderClient http, TokenEndpoint tokens, BrowserSessions sessions) {
         this.settings = settings;
         this.paths = paths;
         this.http = http;
@@ -63,7 +63,7 @@ final class OAuth2Middleware implements HttpMiddleware {
         }
         return Mono.defer(() -> {
             String id = sessionId(request);
-            Sessions.Session session = sessions.find(id);
+            BrowserSessions.Session session = sessions.find(id);
             if (session != null && session.isLoggedIn()) {
                 return next.apply(request.withHeader(settings.headerName(), session.header()));
             }
@@ -85,13 +85,13 @@ final class OAuth2Middleware implements HttpMiddleware {
     }
 
     private Mono<InvokeResponse> logIn(
-            @Nullable String id, Sessions.Session session, QueryValues query, InvokeRequest request) {
+            @Nullable String id, BrowserSessions.Session session, QueryValues query, InvokeRequest request) {
         if (!isSame(query.first("state"), session.state())) {
-            return Mono.just(Responses.text(400, "invalid state"));
+            return Mono.just(MiddlewareResponses.text(400, "invalid state"));
         }
         String code = query.first("code");
         if (code.trim().isEmpty()) {
-            return Mono.just(Responses.text(400, "code not found"));
+            return Mono.just(MiddlewareResponses.text(400, "code not found"));
         }
         TokenForm parameters = TokenForm.authorizationCode(code, settings.redirectUrl(), null);
         return Mono.zip(tokens.request(parameters), sessions.secret())
@@ -103,7 +103,7 @@ final class OAuth2Middleware implements HttpMiddleware {
                 })
                 .onErrorResume(OAuthException.class, error -> {
                     LOG.error("Failed to exchange token: {}", error.getMessage());
-                    return Mono.just(Responses.text(500, "Internal Server Error"));
+                    return Mono.just(MiddlewareResponses.text(500, "Internal Server Error"));
                 });
     }
 

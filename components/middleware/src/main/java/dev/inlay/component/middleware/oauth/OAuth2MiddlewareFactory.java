@@ -52,10 +52,10 @@ public final class OAuth2MiddlewareFactory implements ComponentFactory {
         OAuth2Settings settings = new OAuth2Settings(
                 metadata.get(AUTH_URL),
                 metadata.get(CLIENT_ID),
-                Scopes.of(Objects.requireNonNullElse(metadata.find(SCOPES), "")),
+                OAuthScopes.of(Objects.requireNonNullElse(metadata.find(SCOPES), "")),
                 Objects.requireNonNullElse(metadata.find(REDIRECT_URL), ""),
                 metadata.get(HEADER_NAME),
                 metadata.flag(FORCE_HTTPS));
-        return new OAuth2Middleware(settings, PathFilter.of(metadata), http, tokens, new Sessions(context.time()));
+        return new OAuth2Middleware(settings, PathFilter.of(metadata), http, tokens, new BrowserSessions(context.time()));
     }
 }

@@ -2,8 +2,8 @@ package dev.inlay.component.middleware.oauth;
 
 import com.google.re2j.Pattern;
 import dev.inlay.component.ComponentMetadata;
+import dev.inlay.component.middleware.ComparedPath;
 import dev.inlay.component.middleware.Patterns;
-import dev.inlay.component.middleware.RequestPath;
 import dev.inlay.message.InvokeRequest;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
@@ -27,7 +27,7 @@ record PathFilter(@Nullable Pattern pattern) {
         if (pattern == null) {
             return true;
         }
-        Set<String> readings = RequestPath.readings(request);
+        Set<String> readings = ComparedPath.readings(request);
         return readings.isEmpty()
                 || readings.stream().anyMatch(path -> pattern.matcher(path).find());
     }

@@ -1,6 +1,6 @@
 package dev.inlay.component.middleware.oauth;
 
-import dev.inlay.internal.http.ResponseBodies;
+import dev.inlay.internal.network.http.ResponseBodies;
 import dev.inlay.time.TimeSource;
 import io.netty.buffer.Unpooled;
 import io.netty.handler.codec.http.HttpHeaderNames;

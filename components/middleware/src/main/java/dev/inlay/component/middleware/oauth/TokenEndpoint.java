@@ -1,7 +1,7 @@
 package dev.inlay.component.middleware.oauth;
 
-import dev.inlay.internal.oauth.TokenForm;
-import dev.inlay.internal.oauth.TokenReply;
+import dev.inlay.internal.network.oauth.TokenForm;
+import dev.inlay.internal.network.oauth.TokenReply;
 import reactor.core.publisher.Mono;
 
 /**

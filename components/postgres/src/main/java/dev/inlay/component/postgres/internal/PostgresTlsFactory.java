@@ -1,8 +1,8 @@
 package dev.inlay.component.postgres.internal;
 
-import dev.inlay.error.ErrorMessages;
-import dev.inlay.identity.Pem;
+import dev.inlay.internal.error.ErrorMessages;
 import dev.inlay.internal.file.TextFiles;
+import dev.inlay.internal.identity.Pem;
 import io.netty.handler.ssl.JdkSslContext;
 import io.netty.handler.ssl.SslContextBuilder;
 import io.netty.handler.ssl.SslProvider;

@@ -6,7 +6,7 @@ import dev.inlay.internal.concurrent.Batcher;
 import dev.inlay.internal.concurrent.RolledBackException;
 import dev.inlay.internal.sql.Session;
 import dev.inlay.internal.sql.Work;
-import dev.inlay.time.BlockingThreads;
+import dev.inlay.internal.time.BlockingThreads;
 import dev.inlay.time.TimeSource;
 import java.sql.SQLException;
 import java.util.List;

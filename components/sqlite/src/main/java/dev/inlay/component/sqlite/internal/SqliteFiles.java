@@ -1,8 +1,8 @@
 package dev.inlay.component.sqlite.internal;
 
 import dev.inlay.component.sqlite.SqliteAddress;
+import dev.inlay.internal.jni.SqliteLibrary;
 import dev.inlay.internal.sql.Session;
-import dev.inlay.jni.internal.SqliteLibrary;
 import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.ResultSet;

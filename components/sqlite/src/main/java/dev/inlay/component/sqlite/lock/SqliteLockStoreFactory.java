@@ -6,8 +6,8 @@ import dev.inlay.component.ComponentMetadata;
 import dev.inlay.component.MetadataField;
 import dev.inlay.component.sqlite.SqliteAddress;
 import dev.inlay.component.sqlite.SqliteDatabase;
+import dev.inlay.internal.lock.LazyLockStore;
 import dev.inlay.lock.LockStore;
-import dev.inlay.lock.internal.LazyLockStore;
 import java.time.Duration;
 import java.util.List;
 

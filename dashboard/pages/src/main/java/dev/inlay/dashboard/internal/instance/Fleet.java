@@ -32,7 +32,7 @@ public final class Fleet {
     /** What is remembered of an instance between two refreshes. Used by one refresh at a time. */
     private static final class Known {
         private final TrafficWindow traffic;
-        private @Nullable RuntimeMetadata metadata;
+        private @Nullable InstanceMetadata metadata;
         private boolean hasOpenedPort;
 
         Known(Instance instance) {

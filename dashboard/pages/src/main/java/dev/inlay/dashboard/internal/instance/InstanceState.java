@@ -22,7 +22,7 @@ public record InstanceState(
         Instance instance,
         Health health,
         @JsonIgnore boolean hasOpenedPort,
-        @Nullable RuntimeMetadata metadata,
+        @Nullable InstanceMetadata metadata,
         List<Edge> calls,
         List<PolicyActivity> policies,
         List<TopicActivity> topics,

@@ -51,12 +51,12 @@ public final class RuntimeApi {
     }
 
     /** What the runtime says about itself. */
-    public Mono<RuntimeMetadata> metadata(Instance instance) {
+    public Mono<InstanceMetadata> metadata(Instance instance) {
         return get(instance, instance.httpPort(), "/v1.0/metadata")
                 .flatMap(this::successful)
                 .map(answer -> {
                     try {
-                        return json.readValue(answer.body(), RuntimeMetadata.class);
+                        return json.readValue(answer.body(), InstanceMetadata.class);
                     } catch (IOException e) {
                         throw new IllegalStateException("the metadata is invalid: " + e.getMessage(), e);
                     }

@@ -21,7 +21,7 @@ public record LogQuery(
         text = text.toLowerCase(Locale.ROOT);
     }
 
-    public boolean matches(LogLine line) {
+    public boolean matches(OutputLine line) {
         return (appId.isEmpty() || appId.equals(line.appId()))
                 && (!onlyWarnings || line.isWarning())
                 && (traceId == null || traceId.equals(line.traceId()))

@@ -6,5 +6,5 @@ import java.util.List;
 public interface Logs {
 
     /** The latest lines that match, in the order of their times. May block. */
-    List<LogLine> find(LogQuery query, int limit);
+    List<OutputLine> find(LogQuery query, int limit);
 }

@@ -1,7 +1,7 @@
 package dev.inlay.dashboard.internal.manifest;
 
-import dev.inlay.component.Resource;
 import dev.inlay.dashboard.internal.instance.Instance;
+import dev.inlay.internal.component.Resource;
 import java.util.List;
 
 /**

@@ -1,6 +1,6 @@
 package dev.inlay.dashboard.internal.manifest;
 
-import dev.inlay.component.Resource;
+import dev.inlay.internal.component.Resource;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;

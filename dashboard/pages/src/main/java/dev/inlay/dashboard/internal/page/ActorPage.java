@@ -1,11 +1,11 @@
 package dev.inlay.dashboard.internal.page;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import dev.inlay.actor.internal.ReservedKeys;
 import dev.inlay.dashboard.internal.instance.Fleet;
+import dev.inlay.dashboard.internal.instance.InstanceMetadata;
 import dev.inlay.dashboard.internal.instance.InstanceState;
-import dev.inlay.dashboard.internal.instance.RuntimeMetadata;
 import dev.inlay.dashboard.internal.viewer.Viewer;
+import dev.inlay.internal.actor.ReservedKeys;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
@@ -41,7 +41,7 @@ final class ActorPage {
     record Model(
             String app,
             String type,
-            List<RuntimeMetadata.ActorType> types,
+            List<InstanceMetadata.ActorType> types,
             boolean isListed,
             Collection<String> ids,
             boolean isCut,
@@ -67,7 +67,7 @@ final class ActorPage {
         this.runtimes = runtimes;
     }
 
-    Mono<Model> model(Parameters parameters) {
+    Mono<Model> model(PageParameters parameters) {
         String app = parameters.isSet("app")
                 ? parameters.raw("app")
                 : fleet.states(parameters.viewer()::sees).stream()
@@ -78,7 +78,7 @@ final class ActorPage {
         List<InstanceState> instances = fleet.states(parameters.viewer()::sees).stream()
                 .filter(state -> state.instance().appId().equals(app))
                 .toList();
-        List<RuntimeMetadata.ActorType> types = ApplicationPage.actors(instances);
+        List<InstanceMetadata.ActorType> types = ApplicationPage.actors(instances);
         if (types.isEmpty()) {
             throw new Page.NotFoundException("No application '" + app + "' with actors is running here.");
         }

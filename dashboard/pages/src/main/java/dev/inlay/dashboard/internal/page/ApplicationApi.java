@@ -5,10 +5,10 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.cfg.JsonNodeFeature;
 import dev.inlay.dashboard.internal.instance.Fleet;
+import dev.inlay.dashboard.internal.instance.InstanceMetadata;
 import dev.inlay.dashboard.internal.instance.InstanceState;
 import dev.inlay.dashboard.internal.instance.RuntimeApi;
 import dev.inlay.dashboard.internal.instance.RuntimeApiException;
-import dev.inlay.dashboard.internal.instance.RuntimeMetadata;
 import dev.inlay.dashboard.internal.viewer.Viewer;
 import io.netty.handler.codec.http.HttpMethod;
 import java.io.IOException;
@@ -55,7 +55,7 @@ record ApplicationApi(Fleet fleet, RuntimeApi api, ObjectMapper json) {
     }
 
     /** The application that a page names, or else the first one. */
-    String selectedApp(Parameters parameters) {
+    String selectedApp(PageParameters parameters) {
         return parameters.isSet("app")
                 ? parameters.raw("app")
                 : apps(parameters.viewer()).stream()
@@ -64,8 +64,8 @@ record ApplicationApi(Fleet fleet, RuntimeApi api, ObjectMapper json) {
     }
 
     static boolean hasWorker(InstanceState state) {
-        RuntimeMetadata metadata = state.metadata();
-        RuntimeMetadata.Workflows workflows = metadata == null ? null : metadata.workflows();
+        InstanceMetadata metadata = state.metadata();
+        InstanceMetadata.Workflows workflows = metadata == null ? null : metadata.workflows();
         return workflows != null && workflows.connectedWorkers() > 0;
     }
 

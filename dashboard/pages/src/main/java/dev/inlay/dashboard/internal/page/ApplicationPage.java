@@ -1,15 +1,15 @@
 package dev.inlay.dashboard.internal.page;
 
-import dev.inlay.job.internal.trigger.ReservedJobs;
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.inlay.dashboard.internal.instance.AppControl;
 import dev.inlay.dashboard.internal.instance.Fleet;
+import dev.inlay.dashboard.internal.instance.InstanceMetadata;
 import dev.inlay.dashboard.internal.instance.InstanceState;
-import dev.inlay.dashboard.internal.instance.RuntimeMetadata;
 import dev.inlay.dashboard.internal.traffic.Edge;
 import dev.inlay.dashboard.internal.traffic.PolicyActivity;
 import dev.inlay.dashboard.internal.viewer.Viewer;
-import dev.inlay.internal.actor.InternalActorTypes;
+import dev.inlay.internal.job.model.ReservedJobs;
+import dev.inlay.internal.placement.InternalActorTypes;
 import dev.inlay.time.TimeSource;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -52,11 +52,11 @@ final class ApplicationPage {
             List<Edge> calls,
             Chart.Calls charts,
             Collection<PolicyActivity> policies,
-            List<ScheduledJob> jobs,
-            FailedTriggers failedTriggers,
+            List<JobView> jobs,
+            FailedTriggerList failedTriggers,
             List<Resource> resources,
-            List<RuntimeMetadata.Subscription> subscriptions,
-            List<RuntimeMetadata.ActorType> actors,
+            List<InstanceMetadata.Subscription> subscriptions,
+            List<InstanceMetadata.ActorType> actors,
             List<Member> members) {}
 
     /** @param isSelf whether it has answered */
@@ -78,7 +78,7 @@ final class ApplicationPage {
         this.time = time;
     }
 
-    Mono<Model> model(Parameters parameters) {
+    Mono<Model> model(PageParameters parameters) {
         String id = parameters.raw("id");
         Viewer viewer = parameters.viewer();
         List<InstanceState> all = fleet.states(viewer::sees);
@@ -97,10 +97,10 @@ final class ApplicationPage {
                                 .defaultIfEmpty(List.of()),
                         failed.attempt(
                                         "The failed jobs and reminders",
-                                        FailedTriggers.read(
+                                        FailedTriggerList.read(
                                                 new TaskApi(id, path -> ask(viewer, instances, path, answer -> answer)),
                                                 MAX_FAILED_TRIGGERS))
-                                .defaultIfEmpty(FailedTriggers.NONE),
+                                .defaultIfEmpty(FailedTriggerList.NONE),
                         !runtimes.api().isSingleApplication()
                                 ? Mono.just(List.<Member>of())
                                 : failed.attempt(
@@ -119,9 +119,9 @@ final class ApplicationPage {
     }
 
     /** The page shows the first jobs only. Its JSON has all of them, as does the page if the runtime or the scheduler cannot search. */
-    private Mono<List<ScheduledJob>> readJobs(Parameters parameters, List<InstanceState> instances) {
+    private Mono<List<JobView>> readJobs(PageParameters parameters, List<InstanceState> instances) {
         Viewer viewer = parameters.viewer();
-        Mono<List<ScheduledJob>> all = ask(viewer, instances, "/v1.0-alpha1/jobs", this::jobs);
+        Mono<List<JobView>> all = ask(viewer, instances, "/v1.0-alpha1/jobs", this::jobs);
         if (parameters.asksForJson()) {
             return all;
         }
@@ -141,8 +141,8 @@ final class ApplicationPage {
             List<InstanceState> all,
             List<InstanceState> instances,
             List<ComponentUse> uses,
-            List<ScheduledJob> jobs,
-            FailedTriggers failedTriggers,
+            List<JobView> jobs,
+            FailedTriggerList failedTriggers,
             List<Member> members,
             List<Problem> unread) {
         Predicate<Edge> isOwn = call ->
@@ -170,7 +170,7 @@ final class ApplicationPage {
                         .distinct()
                         .sorted(Comparator.comparing(Resource::type).thenComparing(Resource::name))
                         .toList(),
-                distinct(instances, RuntimeMetadata::subscriptions),
+                distinct(instances, InstanceMetadata::subscriptions),
                 actors(instances),
                 members);
     }
@@ -196,9 +196,9 @@ final class ApplicationPage {
                 .map(reader);
     }
 
-    private List<ScheduledJob> jobs(JsonNode answer) {
-        List<ScheduledJob> jobs = new ArrayList<>();
-        answer.path("jobs").forEach(job -> jobs.add(ScheduledJob.read(job, time.now())));
+    private List<JobView> jobs(JsonNode answer) {
+        List<JobView> jobs = new ArrayList<>();
+        answer.path("jobs").forEach(job -> jobs.add(JobView.read(job, time.now())));
         jobs.removeIf(job -> ReservedJobs.contains(job.name()));
         return jobs;
     }
@@ -220,7 +220,7 @@ final class ApplicationPage {
                 one.timeouts() + other.timeouts());
     }
 
-    private static <T> List<T> distinct(List<InstanceState> instances, Function<RuntimeMetadata, List<T>> values) {
+    private static <T> List<T> distinct(List<InstanceState> instances, Function<InstanceMetadata, List<T>> values) {
         return instances.stream()
                 .map(InstanceState::metadata)
                 .filter(Objects::nonNull)
@@ -230,18 +230,18 @@ final class ApplicationPage {
     }
 
     /** The types of actors that some instances host, with the number of active ones. Those of the workflow engine are shown as workflows. */
-    static List<RuntimeMetadata.ActorType> actors(List<InstanceState> instances) {
+    static List<InstanceMetadata.ActorType> actors(List<InstanceState> instances) {
         return instances.stream()
                 .map(InstanceState::metadata)
                 .filter(Objects::nonNull)
-                .map(RuntimeMetadata::actors)
+                .map(InstanceMetadata::actors)
                 .filter(Objects::nonNull)
                 .flatMap(actors -> actors.types().stream())
                 .filter(type -> !InternalActorTypes.contains(type.type()))
                 .collect(Collectors.toMap(
-                        RuntimeMetadata.ActorType::type,
+                        InstanceMetadata.ActorType::type,
                         type -> type,
-                        (one, other) -> new RuntimeMetadata.ActorType(
+                        (one, other) -> new InstanceMetadata.ActorType(
                                 one.type(), one.count() + other.count(), one.stuck() + other.stuck()),
                         TreeMap::new))
                 .values()

@@ -1,8 +1,8 @@
 package dev.inlay.dashboard.internal.page;
 
+import dev.inlay.dashboard.internal.instance.InstanceMetadata;
 import dev.inlay.dashboard.internal.instance.InstanceState;
 import dev.inlay.dashboard.internal.instance.InstanceState.Health;
-import dev.inlay.dashboard.internal.instance.RuntimeMetadata;
 import dev.inlay.dashboard.internal.traffic.Edge;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -60,7 +60,7 @@ record ApplicationSummary(
                         instances.stream()
                                 .map(InstanceState::metadata)
                                 .filter(Objects::nonNull)
-                                .map(RuntimeMetadata::version)
+                                .map(InstanceMetadata::version)
                                 .distinct()
                                 .toList()),
                 received.stream().mapToDouble(Edge::perSecond).sum(),

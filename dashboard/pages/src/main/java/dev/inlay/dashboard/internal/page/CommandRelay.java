@@ -3,7 +3,7 @@ package dev.inlay.dashboard.internal.page;
 import dev.inlay.dashboard.internal.instance.RuntimeApi;
 import dev.inlay.dashboard.internal.instance.RuntimeTransport;
 import dev.inlay.dashboard.internal.viewer.Access;
-import dev.inlay.error.ErrorMessages;
+import dev.inlay.internal.error.ErrorMessages;
 import io.netty.handler.codec.http.HttpMethod;
 import java.net.InetSocketAddress;
 import java.nio.charset.StandardCharsets;
@@ -45,7 +45,7 @@ record CommandRelay(RuntimeApi api) {
         return Mono.just(Map.of("fields", fields, "mayChange", visit.viewer().mayChange()));
     }
 
-    Mono<Object> change(Parameters form) {
+    Mono<Object> change(PageParameters form) {
         HttpMethod method = form.raw("method").equals("DELETE") ? HttpMethod.DELETE : HttpMethod.POST;
         String path = form.raw("path");
         Mono<Object> answer = send(method, path, form.raw("body"));

@@ -103,7 +103,7 @@ final class ComponentPages {
         this.runtimes = runtimes;
     }
 
-    Mono<Model> list(Parameters parameters) {
+    Mono<Model> list(PageParameters parameters) {
         return find(parameters.viewer()).map(found -> {
             Map<Boolean, List<Summary>> summaries = found.groups().stream()
                     .collect(Collectors.partitioningBy(
@@ -123,7 +123,7 @@ final class ComponentPages {
         });
     }
 
-    Mono<Detail> find(Parameters parameters) {
+    Mono<Detail> find(PageParameters parameters) {
         String name = parameters.raw("id");
         String type = parameters.raw("type");
         return find(parameters.viewer()).map(found -> found.groups().stream()

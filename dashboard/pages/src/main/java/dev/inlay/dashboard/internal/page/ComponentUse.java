@@ -1,10 +1,10 @@
 package dev.inlay.dashboard.internal.page;
 
 import dev.inlay.component.ComponentManifest;
-import dev.inlay.component.Resource;
-import dev.inlay.component.ResourceKind;
+import dev.inlay.dashboard.internal.instance.InstanceMetadata;
 import dev.inlay.dashboard.internal.instance.InstanceState;
-import dev.inlay.dashboard.internal.instance.RuntimeMetadata;
+import dev.inlay.internal.component.Resource;
+import dev.inlay.internal.component.ResourceKind;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -40,7 +40,7 @@ record ComponentUse(
 
     /** Whether an instance runs without one of the components in its manifests. */
     static boolean isSomethingMissing(InstanceState state, List<Resource> manifests) {
-        RuntimeMetadata metadata = state.metadata();
+        InstanceMetadata metadata = state.metadata();
         return metadata != null
                 && (state.health() == InstanceState.Health.NOT_READY
                         || manifests.stream()
@@ -65,10 +65,10 @@ record ComponentUse(
                 uses.add(new ComponentUse(app, manifest.name(), manifest.kind().toString(), "", "", "", manifest));
             }
         }
-        RuntimeMetadata metadata = state.metadata();
+        InstanceMetadata metadata = state.metadata();
         Map<String, String> unexplained = new HashMap<>(problems);
         if (metadata != null) {
-            for (RuntimeMetadata.Component loaded : metadata.components()) {
+            for (InstanceMetadata.Component loaded : metadata.components()) {
                 unexplained.remove(loaded.name());
                 if (loaded.type().startsWith(CLUSTER_TYPE) && !declared.containsKey(loaded.name())) {
                     continue;
@@ -94,7 +94,7 @@ record ComponentUse(
         return uses;
     }
 
-    private static String direction(RuntimeMetadata.Component loaded) {
+    private static String direction(InstanceMetadata.Component loaded) {
         boolean isOutput = loaded.capabilities().contains("OUTPUT_BINDING");
         if (loaded.capabilities().contains("INPUT_BINDING")) {
             return isOutput ? "input and output" : "input";

@@ -1,11 +1,11 @@
 package dev.inlay.dashboard.internal.page;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import dev.inlay.component.Resource;
 import dev.inlay.dashboard.internal.instance.Instance;
 import dev.inlay.dashboard.internal.instance.InstanceState;
 import dev.inlay.dashboard.internal.manifest.AppManifests;
 import dev.inlay.dashboard.internal.viewer.Viewer;
+import dev.inlay.internal.component.Resource;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;

@@ -17,7 +17,7 @@ final class ControlForm {
     private ControlForm() {}
 
     /** Returns to the page of the application, which shows what happens. */
-    static Mono<Object> submit(Parameters form) {
+    static Mono<Object> submit(PageParameters form) {
         return Mono.fromCallable(() -> request(form))
                 .onErrorResume(
                         IOException.class,
@@ -25,7 +25,7 @@ final class ControlForm {
                 .subscribeOn(Schedulers.boundedElastic());
     }
 
-    private static Object request(Parameters form) throws IOException {
+    private static Object request(PageParameters form) throws IOException {
         AppControl control = form.viewer().control();
         if (control == null) {
             throw new IOException("Applications of a cluster are stopped and started by Kubernetes.");

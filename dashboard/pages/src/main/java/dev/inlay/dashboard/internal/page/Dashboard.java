@@ -43,7 +43,7 @@ public final class Dashboard {
         TracePages tracePages = new TracePages(traces);
         LogPage logPage = new LogPage(fleet);
         SearchPage search = new SearchPage(fleet, traces);
-        StatePage state = new StatePage(fleet, api, json);
+        StateBrowser state = new StateBrowser(fleet, api, json);
         ActorPage actors = new ActorPage(fleet, runtimes);
         ComponentPages components = new ComponentPages(fleet, runtimes);
         TopicPage topics = new TopicPage(fleet, runtimes);

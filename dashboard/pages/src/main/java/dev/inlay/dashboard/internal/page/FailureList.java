@@ -8,7 +8,7 @@ import java.util.stream.Collectors;
 import reactor.core.publisher.Mono;
 
 /** The failed triggers that the parameters of a page select, and the causes of the newest ones. */
-record FailureList(JobApi jobs, Parameters parameters) {
+record FailureList(JobApi jobs, PageParameters parameters) {
 
     private static final int MAX_CAUSES = 20;
 
@@ -17,11 +17,11 @@ record FailureList(JobApi jobs, Parameters parameters) {
     /** A search reaches all failures, but knows no causes, and an older runtime has none. */
     Mono<JobList> read(boolean canSearch) {
         return jobs.failed(JobApi.MAX_LISTED).flatMap(newest -> {
-            List<FailedTriggers.Trigger> matches = matching(newest, parameters);
+            List<FailedTriggerList.Trigger> matches = matching(newest, parameters);
             List<Cause> causes = causesOf(matches);
             long unlisted = newest.unlisted();
             if (!canSearch || parameters.isSet("cause")) {
-                ListPart<FailedTriggers.Trigger> part = ListPart.of(matches, parameters);
+                ListPart<FailedTriggerList.Trigger> part = ListPart.of(matches, parameters);
                 return Mono.just(new JobList(part.items(), part.next(), causes, unlisted, Map.of(), List.of(), true));
             }
             return jobs.tasks()
@@ -39,8 +39,8 @@ record FailureList(JobApi jobs, Parameters parameters) {
         });
     }
 
-    private static List<Cause> causesOf(List<FailedTriggers.Trigger> failures) {
-        return failures.stream().collect(Collectors.groupingBy(FailedTriggers.Trigger::cause)).values().stream()
+    private static List<Cause> causesOf(List<FailedTriggerList.Trigger> failures) {
+        return failures.stream().collect(Collectors.groupingBy(FailedTriggerList.Trigger::cause)).values().stream()
                 .map(group -> new Cause(
                         group.get(0).cause(), group.size(), group.get(0).failed()))
                 .sorted(Comparator.comparing(Cause::count)
@@ -51,7 +51,7 @@ record FailureList(JobApi jobs, Parameters parameters) {
     }
 
     /** The failed triggers with the text and the cause that the parameters name. */
-    static List<FailedTriggers.Trigger> matching(FailedTriggers failed, Parameters parameters) {
+    static List<FailedTriggerList.Trigger> matching(FailedTriggerList failed, PageParameters parameters) {
         return failed.latest().stream()
                 .filter(trigger ->
                         parameters.searchesIn(trigger.name() + ' ' + trigger.actor() + ' ' + trigger.reason()))

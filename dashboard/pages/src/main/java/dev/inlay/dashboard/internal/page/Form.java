@@ -14,6 +14,6 @@ record Form(String path, String page, Action action) {
     interface Action {
 
         /** @return the address to go on with, a string; if the change fails, the model of the page, which says why */
-        Mono<Object> submit(Parameters form);
+        Mono<Object> submit(PageParameters form);
     }
 }

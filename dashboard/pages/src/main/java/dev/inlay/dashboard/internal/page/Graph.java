@@ -1,7 +1,7 @@
 package dev.inlay.dashboard.internal.page;
 
 import dev.inlay.dashboard.internal.page.Columns.Key;
-import dev.inlay.dashboard.internal.page.Rows.Place;
+import dev.inlay.dashboard.internal.page.GraphRows.Place;
 import dev.inlay.dashboard.internal.traffic.Edge;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -81,14 +81,14 @@ record Graph(int width, int height, List<Node> nodes, List<Line> lines, int hidd
     }
 
     private static Graph of(Map<String, String> notes, List<Edge> edges, Map<Key, Integer> columns, int hidden) {
-        Rows rows = new Rows(columns, edges);
+        GraphRows rows = new GraphRows(columns, edges);
         List<Node> nodes = new ArrayList<>();
         columns.forEach((key, column) -> nodes.add(new Node(
                 key.name(),
                 key.isComponent(),
                 key.isComponent() ? componentNote(key, edges) : notes.getOrDefault(key.name(), "not running here"),
                 x(column),
-                rows.of(key).y - Rows.NODE_HEIGHT / 2)));
+                rows.of(key).y - GraphRows.NODE_HEIGHT / 2)));
         List<Line> lines = new ArrayList<>();
         edges.forEach(edge -> lines.add(line(edge, rows.route(edge))));
         boolean goesBack = edges.stream().anyMatch(edge -> isBack(rows.route(edge)));
@@ -134,7 +134,7 @@ record Graph(int width, int height, List<Node> nodes, List<Line> lines, int hidd
     private static Line lineBack(Edge edge, Place from, Place to) {
         int start = x(from.column) + NODE_WIDTH / 2 + 12;
         int end = x(to.column) + NODE_WIDTH / 2 - 12;
-        int half = Rows.NODE_HEIGHT / 2;
+        int half = GraphRows.NODE_HEIGHT / 2;
         int below = Math.max(from.y, to.y) + half + BELOW;
         String path = "M" + start + " " + (from.y + half) + curve(start, below, end, below, end, to.y + half);
         return new Line(edge, path, (start + end) / 2, below);

@@ -79,7 +79,7 @@ record JobApi(ApplicationApi api, Viewer viewer, String app) {
     @JsonIgnoreProperties(ignoreUnknown = true)
     record KeyBacklog(String key, long waiting) {}
 
-    static JobApi of(ApplicationApi api, Parameters parameters) {
+    static JobApi of(ApplicationApi api, PageParameters parameters) {
         return new JobApi(api, parameters.viewer(), api.selectedApp(parameters));
     }
 
@@ -156,8 +156,8 @@ record JobApi(ApplicationApi api, Viewer viewer, String app) {
         return get(path + "?limit=" + MAX_LISTED).map(answer -> api.listOf(answer.path("runs"), Run.class));
     }
 
-    Mono<FailedTriggers> failed(int limit) {
-        return FailedTriggers.read(tasks(), limit);
+    Mono<FailedTriggerList> failed(int limit) {
+        return FailedTriggerList.read(tasks(), limit);
     }
 
     /** The names of the methods, jobs and tasks that are paused. */

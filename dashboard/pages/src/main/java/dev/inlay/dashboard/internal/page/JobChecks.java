@@ -41,8 +41,8 @@ record JobChecks(JobApi jobs, Texts texts, Instant now) {
                 .flux();
     }
 
-    private Problem ofFailures(FailedTriggers failed) {
-        FailedTriggers.Trigger latest = failed.latest().get(0);
+    private Problem ofFailures(FailedTriggerList failed) {
+        FailedTriggerList.Trigger latest = failed.latest().get(0);
         long recent = failed.latest().stream()
                 .filter(trigger -> trigger.failed().plus(RECENT).isAfter(now))
                 .count();

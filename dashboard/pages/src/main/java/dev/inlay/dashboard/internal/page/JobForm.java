@@ -18,7 +18,7 @@ record JobForm(ApplicationApi api) {
             List.of("run", "pause", "resume", "cancel", "delete", "retry", "discard");
     private static final List<String> OF_FAILURES = List.of("retry", "discard");
 
-    Mono<Object> submit(Parameters form) {
+    Mono<Object> submit(PageParameters form) {
         JobApi jobs = new JobApi(api, form.viewer(), form.raw("app"));
         String action = form.text("action");
         String back = form.isSet("name")
@@ -36,7 +36,7 @@ record JobForm(ApplicationApi api) {
         }
         AtomicInteger changed = new AtomicInteger();
         // Read before the first change, which removes its trigger from the list.
-        Mono<FailedTriggers> failed =
+        Mono<FailedTriggerList> failed =
                 isOfFailures ? jobs.failed(JobApi.MAX_LISTED).cache() : Mono.empty();
         return items(failed, form)
                 .concatMap(item -> checkEffect(jobs, action, item)
@@ -61,7 +61,7 @@ record JobForm(ApplicationApi api) {
     }
 
     private Mono<Long> changeAllFailures(JobApi jobs, String action) {
-        return send(jobs, action, "all failed triggers", FailedTriggers.PATH)
+        return send(jobs, action, "all failed triggers", FailedTriggerList.PATH)
                 .map(answer -> answer.path("triggers").asLong());
     }
 
@@ -69,12 +69,12 @@ record JobForm(ApplicationApi api) {
         return action.equals("retry") ? back + "&retried=" + changed : back;
     }
 
-    private static Flux<String> items(Mono<FailedTriggers> failed, Parameters form) {
+    private static Flux<String> items(Mono<FailedTriggerList> failed, PageParameters form) {
         if (form.isSet("cause") && OF_FAILURES.contains(form.text("action"))) {
             return failed.flatMapIterable(all -> FailureList.matching(all, form))
                     // Not those that have failed since the page was shown.
                     .filter(trigger -> !trigger.failed().isAfter(Instant.parse(form.text("until"))))
-                    .map(FailedTriggers.Trigger::id);
+                    .map(FailedTriggerList.Trigger::id);
         }
         return Flux.fromIterable(form.values().keySet())
                 .filter(field -> field.startsWith("item"))
@@ -84,7 +84,7 @@ record JobForm(ApplicationApi api) {
     }
 
     /** For the log, which would otherwise have only the id of a failed trigger. The change does not depend on it. */
-    private static Mono<String> subject(JobApi jobs, Mono<FailedTriggers> failed, String item) {
+    private static Mono<String> subject(JobApi jobs, Mono<FailedTriggerList> failed, String item) {
         return failed.flatMap(newest -> Mono.justOrEmpty(newest.find(item))
                         .switchIfEmpty(
                                 Mono.defer(() -> jobs.tasks().failure(item)).map(ListedTask::toTrigger)))
@@ -117,7 +117,7 @@ record JobForm(ApplicationApi api) {
     /** Returns false if the item is gone. */
     private Mono<Boolean> change(JobApi jobs, String action, String item, String subject) {
         String path = switch (action) {
-            case "retry", "discard" -> FailedTriggers.PATH + "/" + Links.segment(item);
+            case "retry", "discard" -> FailedTriggerList.PATH + "/" + Links.segment(item);
             case "cancel" -> JobApi.RUNNING + "/" + Links.segment(item) + "/cancel";
             case "delete" -> JobApi.pathOf(item);
             default -> JobApi.pathOf(item) + "/" + action;

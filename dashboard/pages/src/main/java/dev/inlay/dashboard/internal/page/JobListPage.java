@@ -45,7 +45,7 @@ record JobListPage(ApplicationApi api) {
             long retried,
             boolean wasLimited) {}
 
-    Mono<Model> model(Parameters parameters) {
+    Mono<Model> model(PageParameters parameters) {
         JobApi jobs = JobApi.of(api, parameters);
         String view = parameters.isSet("view") ? parameters.text("view") : VIEWS.get(0);
         FailedReads failed = new FailedReads(PATH);
@@ -85,7 +85,7 @@ record JobListPage(ApplicationApi api) {
     }
 
     private static Mono<JobList> content(
-            JobApi jobs, String view, Parameters parameters, boolean canSearch, FailedReads failed) {
+            JobApi jobs, String view, PageParameters parameters, boolean canSearch, FailedReads failed) {
         return switch (view) {
             case "methods" ->
                 jobs.methods("")
@@ -106,7 +106,7 @@ record JobListPage(ApplicationApi api) {
         };
     }
 
-    private static Mono<JobList> tasks(JobApi jobs, String state, Parameters parameters) {
+    private static Mono<JobList> tasks(JobApi jobs, String state, PageParameters parameters) {
         return jobs.tasks()
                 .search(state, parameters.text("text"), parameters.raw("page"), JobApi.PAGE_SIZE)
                 .zipWith(
@@ -116,7 +116,7 @@ record JobListPage(ApplicationApi api) {
     }
 
     /** Only the runs have the progress, and only the search has labels and arguments. */
-    private static Mono<JobList> running(JobApi jobs, Parameters parameters, FailedReads failed) {
+    private static Mono<JobList> running(JobApi jobs, PageParameters parameters, FailedReads failed) {
         Mono<Map<String, ListedTask>> byRun = failed.attempt(
                         "The labels and arguments",
                         jobs.tasks().search("running", parameters.text("text"), "", JobApi.MAX_LISTED))

@@ -1,6 +1,6 @@
 package dev.inlay.dashboard.internal.page;
 
-import dev.inlay.job.internal.trigger.TaskNames;
+import dev.inlay.internal.job.model.TaskNames;
 import dev.inlay.time.TimeSource;
 import java.util.List;
 import java.util.regex.Pattern;
@@ -42,14 +42,14 @@ record JobPage(ApplicationApi api, TimeSource time) {
         return Links.to(PATH, "app", app, "name", name);
     }
 
-    static String nameIn(Parameters parameters) {
+    static String nameIn(PageParameters parameters) {
         if (!NAME.matcher(parameters.raw("name")).matches()) {
             throw new Page.NotFoundException("The address names no job. The page Jobs lists them.");
         }
         return parameters.raw("name");
     }
 
-    Mono<Model> model(Parameters parameters) {
+    Mono<Model> model(PageParameters parameters) {
         JobApi jobs = JobApi.of(api, parameters);
         String name = nameIn(parameters);
         boolean onlyFailed = parameters.text("failed").equals("true");

@@ -29,7 +29,7 @@ record JobRunPage(ApplicationApi api) {
             String name,
             JobApi.@Nullable Run run,
             String arguments,
-            FailedTriggers.@Nullable Trigger trigger,
+            FailedTriggerList.@Nullable Trigger trigger,
             @Nullable ListedTask task,
             boolean isLive,
             List<Problem> problems) {}
@@ -38,7 +38,7 @@ record JobRunPage(ApplicationApi api) {
      * The parameter {@code id} names a run, and {@code failure} a failed trigger. Otherwise the run is the latest failed one, or the latest
      * for the due time in the parameter {@code due}.
      */
-    Mono<Model> model(Parameters parameters) {
+    Mono<Model> model(PageParameters parameters) {
         JobApi jobs = JobApi.of(api, parameters);
         String name = JobPage.nameIn(parameters);
         if (parameters.isSet("failure")) {
@@ -79,7 +79,7 @@ record JobRunPage(ApplicationApi api) {
                                 List.of()))));
     }
 
-    private static Mono<JobApi.Run> lastAttemptOf(JobApi jobs, FailedTriggers.Trigger trigger) {
+    private static Mono<JobApi.Run> lastAttemptOf(JobApi jobs, FailedTriggerList.Trigger trigger) {
         return !trigger.actor().isEmpty()
                 ? Mono.empty()
                 : jobs.runs(trigger.name(), true)
@@ -102,7 +102,7 @@ record JobRunPage(ApplicationApi api) {
                 .singleOptional()
                 .flatMap(task -> failed.attempt("The failed jobs", triggerOf(jobs, run, task))
                         .singleOptional()
-                        .flatMap(trigger -> Mono.justOrEmpty(trigger.map(FailedTriggers.Trigger::arguments))
+                        .flatMap(trigger -> Mono.justOrEmpty(trigger.map(FailedTriggerList.Trigger::arguments))
                                 .switchIfEmpty(jobs.arguments(run.job(), task))
                                 .map(arguments -> new Model(
                                         jobs.app(),
@@ -126,7 +126,7 @@ record JobRunPage(ApplicationApi api) {
                         .next();
     }
 
-    private static Mono<FailedTriggers.Trigger> triggerOf(JobApi jobs, JobApi.Run run, Optional<ListedTask> task) {
+    private static Mono<FailedTriggerList.Trigger> triggerOf(JobApi jobs, JobApi.Run run, Optional<ListedTask> task) {
         return !run.hasFailed()
                 ? Mono.empty()
                 : Mono.justOrEmpty(task.filter(found -> !found.failedId().isEmpty() && hasEndedWith(run, found.time()))
@@ -138,10 +138,10 @@ record JobRunPage(ApplicationApi api) {
                                         && run.dueTime().equals(trigger.due())));
     }
 
-    private static Mono<FailedTriggers.Trigger> newestFailure(
-            JobApi jobs, Predicate<FailedTriggers.Trigger> condition) {
+    private static Mono<FailedTriggerList.Trigger> newestFailure(
+            JobApi jobs, Predicate<FailedTriggerList.Trigger> condition) {
         return Mono.defer(() -> jobs.failed(JobApi.MAX_LISTED))
-                .flatMapIterable(FailedTriggers::latest)
+                .flatMapIterable(FailedTriggerList::latest)
                 .filter(condition)
                 .next();
     }

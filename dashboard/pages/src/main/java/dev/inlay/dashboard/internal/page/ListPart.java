@@ -9,7 +9,7 @@ import java.util.List;
  */
 record ListPart<T>(List<T> items, String next) {
 
-    static <T> ListPart<T> of(List<T> all, Parameters parameters) {
+    static <T> ListPart<T> of(List<T> all, PageParameters parameters) {
         int from = (int) Math.min(all.size(), parameters.number("page"));
         int to = Math.min(all.size(), from + JobApi.PAGE_SIZE);
         return new ListPart<>(all.subList(from, to), to < all.size() ? Integer.toString(to) : "");

@@ -1,7 +1,7 @@
 package dev.inlay.dashboard.internal.page;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import dev.inlay.job.internal.trigger.TaskNames;
+import dev.inlay.internal.job.model.TaskNames;
 import java.time.Instant;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -77,9 +77,9 @@ record ListedTask(
     }
 
     /** Only for one that has failed. */
-    FailedTriggers.Trigger toTrigger() {
+    FailedTriggerList.Trigger toTrigger() {
         Matcher actor = ACTOR.matcher(method);
-        return new FailedTriggers.Trigger(
+        return new FailedTriggerList.Trigger(
                 failedId,
                 name,
                 actor.matches() ? actor.group(1) + " " + title : "",

@@ -1,8 +1,8 @@
 package dev.inlay.dashboard.internal.page;
 
 import dev.inlay.dashboard.internal.instance.Fleet;
-import dev.inlay.dashboard.internal.log.LogLine;
 import dev.inlay.dashboard.internal.log.LogQuery;
+import dev.inlay.dashboard.internal.log.OutputLine;
 import java.util.List;
 
 /** The output of all applications. */
@@ -13,13 +13,13 @@ final class LogPage {
     private final Fleet fleet;
 
     /** The lines, with the search. */
-    record Model(String app, String text, boolean warnings, List<String> apps, List<LogLine> lines) {}
+    record Model(String app, String text, boolean warnings, List<String> apps, List<OutputLine> lines) {}
 
     LogPage(Fleet fleet) {
         this.fleet = fleet;
     }
 
-    Model model(Parameters parameters) {
+    Model model(PageParameters parameters) {
         String app = parameters.text("app");
         String text = parameters.text("text");
         boolean isOnlyWarnings = parameters.isSet("warnings");

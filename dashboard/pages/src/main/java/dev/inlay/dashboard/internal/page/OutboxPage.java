@@ -39,7 +39,7 @@ record OutboxPage(ApplicationApi api) {
             String reason,
             boolean isDeadLetter) {}
 
-    Mono<Model> model(Parameters parameters) {
+    Mono<Model> model(PageParameters parameters) {
         if (!api.api().isSingleApplication()) {
             throw new Page.NotFoundException(
                     "The outbox is shown by the dashboard inside the application, and through Actuator.");
@@ -62,7 +62,7 @@ record OutboxPage(ApplicationApi api) {
     }
 
     /** See {@link Form.Action}. */
-    Mono<Object> change(Parameters form) {
+    Mono<Object> change(PageParameters form) {
         String action = form.text("action");
         if (!action.equals("retry") && !action.equals("discard")) {
             return Mono.just(unchanged("The form has no action (expected: retry or discard)."));

@@ -2,8 +2,8 @@ package dev.inlay.dashboard.internal.page;
 
 import dev.inlay.dashboard.internal.instance.Fleet;
 import dev.inlay.dashboard.internal.instance.InstanceState;
-import dev.inlay.dashboard.internal.log.LogLine;
 import dev.inlay.dashboard.internal.log.LogQuery;
+import dev.inlay.dashboard.internal.log.OutputLine;
 import dev.inlay.dashboard.internal.traffic.Edge;
 import dev.inlay.dashboard.internal.viewer.Viewer;
 import dev.inlay.time.TimeSource;
@@ -43,7 +43,7 @@ final class OverviewPage {
             int moreProblems,
             Graph graph,
             List<ApplicationSummary> applications,
-            List<LogLine> log,
+            List<OutputLine> log,
             List<String> unchecked,
             List<String> scopes) {}
 

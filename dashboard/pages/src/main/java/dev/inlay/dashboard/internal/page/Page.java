@@ -43,7 +43,7 @@ record Page(String path, String name, Content content, boolean isList) {
          *
          * @param parameters the placeholders and the query of the address
          */
-        Mono<?> model(Parameters parameters);
+        Mono<?> model(PageParameters parameters);
     }
 
     /** What the address names does not exist. The message says what does. */

@@ -13,7 +13,7 @@ record PageRenderer(Templates templates, ObjectMapper json) {
     private static final String HTML = "text/html; charset=utf-8";
 
     /** A search through all traces takes too long for the threads that serve connections. */
-    Mono<?> model(Page page, Parameters parameters) {
+    Mono<?> model(Page page, PageParameters parameters) {
         return Mono.defer(() -> page.content().model(parameters)).subscribeOn(Schedulers.boundedElastic());
     }
 
@@ -30,7 +30,7 @@ record PageRenderer(Templates templates, ObjectMapper json) {
 
     /** The HTML of the part of a page that changes, as the viewer of this visit may see it. */
     Mono<String> content(Page page, Map<String, String> parameters, Access.Visit visit, String root) {
-        return model(page, new Parameters(visit.viewer(), parameters))
+        return model(page, new PageParameters(visit.viewer(), parameters))
                 .publishOn(Schedulers.boundedElastic())
                 .map(model -> templates.content(page.name(), model, visit, root))
                 .onErrorResume(

@@ -15,7 +15,7 @@ public record PageRequest(HttpMethod method, String uri, HttpHeaders headers, Mo
 
     /** The fields of a form in the body of a request. */
     public static Map<String, String> decodeForm(byte[] body) {
-        return Parameters.ofForm(body);
+        return PageParameters.ofForm(body);
     }
 
     public String path() {

@@ -1,8 +1,8 @@
 package dev.inlay.dashboard.internal.page;
 
 import dev.inlay.dashboard.internal.viewer.Access;
-import dev.inlay.dashboard.internal.viewer.Secrets;
-import dev.inlay.error.ErrorMessages;
+import dev.inlay.dashboard.internal.viewer.ViewerSecrets;
+import dev.inlay.internal.error.ErrorMessages;
 import dev.inlay.time.TimeSource;
 import io.netty.handler.codec.http.HttpMethod;
 import java.util.List;
@@ -113,14 +113,14 @@ public final class PageRoutes {
             }
             return switch (path) {
                 case "/" -> Mono.just(redirect("/overview"));
-                case LOGIN -> login(Mono.fromSupplier(() -> Parameters.ofQuery(request.uri())));
+                case LOGIN -> login(Mono.fromSupplier(() -> PageParameters.ofQuery(request.uri())));
                 default -> Mono.justOrEmpty(assets.find(path)).switchIfEmpty(guard(this::get));
             };
         }
 
         private Mono<PageResponse> get(Access.Visit visit) {
             if (commands != null && request.path().equals(CommandRelay.PATH)) {
-                return commands.read(visit, Parameters.ofQuery(request.uri())).flatMap(renderer::json);
+                return commands.read(visit, PageParameters.ofQuery(request.uri())).flatMap(renderer::json);
             }
             return pages.stream()
                     .filter(page -> page.placeholders(request.path()) != null)
@@ -145,7 +145,7 @@ public final class PageRoutes {
         }
 
         /** Every change passes here. */
-        private Mono<Parameters> checkedForm(Access.Visit visit) {
+        private Mono<PageParameters> checkedForm(Access.Visit visit) {
             if (!visit.viewer().mayChange()) {
                 return Mono.error(new Access.RefusedException(
                         FORBIDDEN,
@@ -153,8 +153,8 @@ public final class PageRoutes {
                         "You may only read. A change needs the role in inlay.dashboard.write-role."));
             }
             return request.form()
-                    .map(fields -> new Parameters(visit.viewer(), fields))
-                    .filter(form -> Secrets.areEqual(form.raw("token"), visit.formToken())
+                    .map(fields -> new PageParameters(visit.viewer(), fields))
+                    .filter(form -> ViewerSecrets.areEqual(form.raw("token"), visit.formToken())
                             && !OTHER_SITES.contains(request.headers().get("Sec-Fetch-Site", "")))
                     .switchIfEmpty(Mono.error(() -> new Access.RefusedException(
                             FORBIDDEN, "Not changed", "The form is too large, or not from this page. Load it again.")));
@@ -181,7 +181,7 @@ public final class PageRoutes {
 
         private Mono<Access.Visit> visit() {
             return Mono.defer(() -> access.visit(
-                    request.headers(), Parameters.ofQuery(request.uri()).getOrDefault("namespace", "")));
+                    request.headers(), PageParameters.ofQuery(request.uri()).getOrDefault("namespace", "")));
         }
 
         Mono<PageResponse> refuse(Access.RefusedException refused) {
@@ -189,7 +189,7 @@ public final class PageRoutes {
         }
 
         private Mono<PageResponse> show(Page page, Access.Visit visit) {
-            Parameters parameters = Parameters.of(
+            PageParameters parameters = PageParameters.of(
                     visit.viewer(),
                     Objects.requireNonNullElse(page.placeholders(request.path()), Map.of()),
                     request.uri());

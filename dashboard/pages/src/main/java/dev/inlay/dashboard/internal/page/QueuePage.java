@@ -23,7 +23,7 @@ record QueuePage(ApplicationApi api) {
             @Nullable Long waiting,
             @Nullable List<String> running) {}
 
-    Mono<Model> model(Parameters parameters) {
+    Mono<Model> model(PageParameters parameters) {
         List<String> apps = api.apps(parameters.viewer());
         String app = api.selectedApp(parameters);
         return queues(parameters.viewer(), app)

@@ -2,8 +2,8 @@ package dev.inlay.dashboard.internal.page;
 
 import dev.inlay.dashboard.internal.instance.Fleet;
 import dev.inlay.dashboard.internal.instance.InstanceState;
-import dev.inlay.dashboard.internal.log.LogLine;
 import dev.inlay.dashboard.internal.log.LogQuery;
+import dev.inlay.dashboard.internal.log.OutputLine;
 import dev.inlay.dashboard.internal.trace.SpanQuery;
 import dev.inlay.dashboard.internal.trace.TraceStore;
 import dev.inlay.dashboard.internal.viewer.Viewer;
@@ -21,14 +21,14 @@ final class SearchPage {
 
     /** What was found; all lists are empty without a text. */
     record Model(
-            String text, List<ApplicationSummary> applications, List<TracePages.Summary> traces, List<LogLine> lines) {}
+            String text, List<ApplicationSummary> applications, List<TracePages.Summary> traces, List<OutputLine> lines) {}
 
     SearchPage(Fleet fleet, TraceStore traces) {
         this.fleet = fleet;
         this.traces = traces;
     }
 
-    Model model(Parameters parameters) {
+    Model model(PageParameters parameters) {
         Viewer viewer = parameters.viewer();
         String text = parameters.text("text");
         if (text.isEmpty()) {

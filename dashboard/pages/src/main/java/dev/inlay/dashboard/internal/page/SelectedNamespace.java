@@ -20,7 +20,7 @@ final class SelectedNamespace {
     /** The address with the remembered namespace; null if it already has one, or if none is selected. */
     static @Nullable String redirect(PageRequest request) {
         String uri = request.uri();
-        return Parameters.ofQuery(uri).containsKey(PARAMETER)
+        return PageParameters.ofQuery(uri).containsKey(PARAMETER)
                 ? null
                 : RequestCookies.valuesOf(COOKIE, request.headers())
                         .filter(value -> !value.isEmpty())
@@ -32,7 +32,7 @@ final class SelectedNamespace {
 
     /** Remembers the namespace of the address; null if it has none. */
     static @Nullable String cookie(PageRequest request) {
-        String selected = Parameters.ofQuery(request.uri()).get(PARAMETER);
+        String selected = PageParameters.ofQuery(request.uri()).get(PARAMETER);
         return selected == null ? null : COOKIE + '=' + encode(selected) + "; Path=/; HttpOnly; SameSite=Lax";
     }
 

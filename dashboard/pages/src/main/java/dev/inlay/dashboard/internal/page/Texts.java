@@ -1,8 +1,8 @@
 package dev.inlay.dashboard.internal.page;
 
-import dev.inlay.job.internal.trigger.ReservedJobs;
-import dev.inlay.job.internal.control.MethodSummary;
-import dev.inlay.job.internal.trigger.TaskNames;
+import dev.inlay.internal.job.control.MethodSummary;
+import dev.inlay.internal.job.model.ReservedJobs;
+import dev.inlay.internal.job.model.TaskNames;
 import dev.inlay.time.TimeSource;
 import java.time.Duration;
 import java.time.Instant;

@@ -102,7 +102,7 @@ final class TopicPage {
      *
      * @return the address to go on with; if the change fails, the page that says why
      */
-    Mono<Object> change(Parameters form) {
+    Mono<Object> change(PageParameters form) {
         String app = form.raw("app");
         String topic = form.raw("topic");
         boolean isReplay = form.text("action").equals("replay");

@@ -2,8 +2,8 @@ package dev.inlay.dashboard.internal.page;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.inlay.dashboard.internal.instance.Instance;
+import dev.inlay.dashboard.internal.instance.InstanceMetadata;
 import dev.inlay.dashboard.internal.instance.InstanceState;
-import dev.inlay.dashboard.internal.instance.RuntimeMetadata;
 import dev.inlay.dashboard.internal.traffic.TopicActivity;
 import java.util.Collection;
 import java.util.Comparator;
@@ -77,8 +77,8 @@ record Topics(List<InstanceState> states, List<Backlog> backlogs) {
                 .values();
     }
 
-    private static Stream<RuntimeMetadata.Subscription> subscriptions(InstanceState state) {
-        RuntimeMetadata metadata = state.metadata();
+    private static Stream<InstanceMetadata.Subscription> subscriptions(InstanceState state) {
+        InstanceMetadata metadata = state.metadata();
         return metadata == null ? Stream.empty() : metadata.subscriptions().stream();
     }
 
@@ -103,7 +103,7 @@ record Topics(List<InstanceState> states, List<Backlog> backlogs) {
 
     /** Whether a topic is the one between an application and the outbox of its state store. */
     private static boolean isOutbox(String topic, InstanceState state) {
-        RuntimeMetadata metadata = state.metadata();
+        InstanceMetadata metadata = state.metadata();
         return metadata != null && topic.endsWith("outbox") && topic.contains(metadata.id());
     }
 

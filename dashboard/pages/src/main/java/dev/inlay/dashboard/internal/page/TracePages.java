@@ -1,7 +1,7 @@
 package dev.inlay.dashboard.internal.page;
 
-import dev.inlay.dashboard.internal.log.LogLine;
 import dev.inlay.dashboard.internal.log.LogQuery;
+import dev.inlay.dashboard.internal.log.OutputLine;
 import dev.inlay.dashboard.internal.trace.Span;
 import dev.inlay.dashboard.internal.trace.SpanQuery;
 import dev.inlay.dashboard.internal.trace.Trace;
@@ -68,13 +68,13 @@ final class TracePages {
      * @param width how long it took, in per cent of the whole trace
      * @param indent by how many pixels its name is moved to the right
      */
-    record Row(Span span, double left, double width, int indent, Map<String, String> attributes, List<LogLine> log) {}
+    record Row(Span span, double left, double width, int indent, Map<String, String> attributes, List<OutputLine> log) {}
 
     TracePages(TraceStore traces) {
         this.traces = traces;
     }
 
-    Found find(Parameters parameters) {
+    Found find(PageParameters parameters) {
         SpanQuery query = new SpanQuery(
                 parameters.text("app"),
                 parameters.text("text"),
@@ -94,12 +94,12 @@ final class TracePages {
         Trace trace = traces.find(id, viewer::sees)
                 .orElseThrow(() -> new Page.NotFoundException(
                         "The trace '" + id + "' is not known. Only the latest traces are kept."));
-        List<LogLine> lines = new ArrayList<>(viewer.logs().find(new LogQuery("", false, "", id), MAX_LINES));
+        List<OutputLine> lines = new ArrayList<>(viewer.logs().find(new LogQuery("", false, "", id), MAX_LINES));
         double whole = Math.max(1, trace.durationMicros());
         List<Row> rows = new ArrayList<>();
         for (Trace.Row row : trace.rows()) {
             Span span = row.span();
-            List<LogLine> own = lines.stream()
+            List<OutputLine> own = lines.stream()
                     .filter(line ->
                             span.id().equals(line.spanId()) && span.service().equals(line.appId()))
                     .toList();

@@ -1,10 +1,10 @@
 package dev.inlay.dashboard.internal.page;
 
-import dev.inlay.job.internal.trigger.ReservedJobs;
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.inlay.dashboard.internal.instance.InstanceState;
 import dev.inlay.dashboard.internal.viewer.Viewer;
-import dev.inlay.job.internal.trigger.TaskNames;
+import dev.inlay.internal.job.model.ReservedJobs;
+import dev.inlay.internal.job.model.TaskNames;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;

@@ -15,7 +15,7 @@ record WorkflowForm(WorkflowApi workflows, ObjectMapper json) {
     private static final Logger LOG = LoggerFactory.getLogger(WorkflowForm.class);
 
     /** See {@link Form.Action}. */
-    Mono<Object> submit(Parameters form) {
+    Mono<Object> submit(PageParameters form) {
         String app = form.raw("app");
         String id = form.raw("id");
         String action = form.text("action");
@@ -40,7 +40,7 @@ record WorkflowForm(WorkflowApi workflows, ObjectMapper json) {
     }
 
     /** Returns the id of the workflow to show next. */
-    private Mono<String> change(Parameters form, String app, String id, String action) {
+    private Mono<String> change(PageParameters form, String app, String id, String action) {
         return switch (action) {
             case "signal" -> signal(form, app, id).thenReturn(id);
             case "cancel", "terminate" ->
@@ -64,7 +64,7 @@ record WorkflowForm(WorkflowApi workflows, ObjectMapper json) {
         };
     }
 
-    private Mono<?> signal(Parameters form, String app, String id) {
+    private Mono<?> signal(PageParameters form, String app, String id) {
         String payload = form.text("payload");
         checkIsJson(payload);
         String path = "/v1.0/workflows/dapr/" + Links.segment(id) + "/raiseEvent/" + Links.segment(form.text("name"));
@@ -86,7 +86,7 @@ record WorkflowForm(WorkflowApi workflows, ObjectMapper json) {
     }
 
     /** The form names the new workflow, and that must not exist, so that a form which is sent twice reruns once. */
-    private Mono<String> rerun(Parameters form, String app, String id) {
+    private Mono<String> rerun(PageParameters form, String app, String id) {
         String newId = form.text("newId");
         if (!form.text("eventId").matches("\\d{1,9}")) {
             throw new IllegalArgumentException("The form has no step (expected: the id of an event).");

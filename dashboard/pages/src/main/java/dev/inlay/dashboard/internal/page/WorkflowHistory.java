@@ -4,9 +4,9 @@ import com.fasterxml.jackson.databind.JsonNode;
 import dev.inlay.dashboard.internal.page.WorkflowStep.Kind;
 import dev.inlay.dashboard.internal.page.WorkflowStep.Part;
 import dev.inlay.dashboard.internal.page.WorkflowStep.Status;
-import dev.inlay.workflow.internal.Queues;
-import dev.inlay.workflow.internal.core.Events;
-import dev.inlay.workflow.internal.core.ReservedSteps;
+import dev.inlay.internal.workflow.Queues;
+import dev.inlay.internal.workflow.core.Events;
+import dev.inlay.internal.workflow.core.ReservedSteps;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -97,11 +97,11 @@ final class WorkflowHistory {
      * The step that has made the workflow fail: the last one with the workflow's message, since a compensation can fail after it.
      * Otherwise the last one that has failed; null if none has.
      */
-    @Nullable WorkflowStep causeOf(WorkflowFailure failure) {
+    @Nullable WorkflowStep causeOf(FailureView failure) {
         WorkflowStep lastFailed = null;
         WorkflowStep lastMatch = null;
         for (WorkflowStep step : steps) {
-            WorkflowFailure own = step.outcome().failure;
+            FailureView own = step.outcome().failure;
             if (step.eventId != null && own != null) {
                 lastFailed = step;
                 lastMatch = failure.message().contains(own.message()) ? step : lastMatch;
@@ -137,7 +137,7 @@ final class WorkflowHistory {
             }
             case "taskCompleted", "childWorkflowInstanceCompleted" -> resolve(content, time, null);
             case "taskFailed", "childWorkflowInstanceFailed" ->
-                resolve(content, time, WorkflowFailure.read(content.path("failureDetails")));
+                resolve(content, time, FailureView.read(content.path("failureDetails")));
             case "timerCreated" -> addTimer(content, event, time);
             case "timerFired" -> fire(content.path("timerId").asInt(), time);
             case "eventRaised" -> addRaised(content, time);
@@ -189,7 +189,7 @@ final class WorkflowHistory {
             attempt.number = retry.path("attempts").asInt();
             boolean hasFailed = retry.has("errorType");
             attempt.finish(
-                    hasFailed ? Status.FAILED : Status.CANCELED, time, hasFailed ? WorkflowFailure.read(retry) : null);
+                    hasFailed ? Status.FAILED : Status.CANCELED, time, hasFailed ? FailureView.read(retry) : null);
         }
     }
 
@@ -204,7 +204,7 @@ final class WorkflowHistory {
         return step;
     }
 
-    private void resolve(JsonNode content, Instant time, @Nullable WorkflowFailure failure) {
+    private void resolve(JsonNode content, Instant time, @Nullable FailureView failure) {
         Task task = tasks.get(content.path("taskScheduledId").asInt());
         if (task != null && task.part().finish(failure == null ? Status.COMPLETED : Status.FAILED, time, failure)) {
             task.step().result = content.path("result").asText();
@@ -253,7 +253,7 @@ final class WorkflowHistory {
         Task timer = tasks.get(timerId);
         if (limited != null) {
             limited.finish(
-                    Status.FAILED, time, new WorkflowFailure("Timeout", "it has not ended within its timeout", ""));
+                    Status.FAILED, time, new FailureView("Timeout", "it has not ended within its timeout", ""));
         } else if (timer != null) {
             timer.part().finish(Status.FIRED, time, null);
         }
@@ -313,7 +313,7 @@ final class WorkflowHistory {
                 boolean isRejected = reply.has("errorType");
                 update.result = reply.path("result").asText();
                 update.last().status = isRejected ? Status.REJECTED : Status.COMPLETED;
-                update.last().failure = isRejected ? WorkflowFailure.read(reply) : null;
+                update.last().failure = isRejected ? FailureView.read(reply) : null;
             }
         });
     }

@@ -61,7 +61,7 @@ record WorkflowListPage(WorkflowApi workflows, TimeSource time, ZoneId zone) {
             String older,
             String problem) {}
 
-    Mono<Model> model(Parameters parameters) {
+    Mono<Model> model(PageParameters parameters) {
         List<String> apps = workflows.apps(parameters.viewer());
         Filter filter = new Filter(
                 parameters.isSet("app") || apps.isEmpty() ? parameters.raw("app") : apps.get(0),

@@ -49,7 +49,7 @@ record WorkflowPage(WorkflowApi workflows, TraceStore traces, TimeSource time) {
             String input,
             String output,
             String customStatus,
-            @Nullable WorkflowFailure failure,
+            @Nullable FailureView failure,
             String stuck,
             @Nullable Reference parent,
             @Nullable Reference rerunOf,
@@ -76,7 +76,7 @@ record WorkflowPage(WorkflowApi workflows, TraceStore traces, TimeSource time) {
         return Links.to(PATH, "app", app, "id", id);
     }
 
-    Mono<Model> model(Parameters parameters) {
+    Mono<Model> model(PageParameters parameters) {
         Request request = new Request(
                 parameters.viewer(), parameters.raw("app"), parameters.raw("id"), parameters.number("step"));
         return Mono.defer(() -> get(request, "?explain=true"))
@@ -107,7 +107,7 @@ record WorkflowPage(WorkflowApi workflows, TraceStore traces, TimeSource time) {
         WorkflowHistory history = new WorkflowHistory(stored.path("events"), stored.path("inbox"));
         WorkflowTimeline timeline =
                 new WorkflowTimeline(summary.created(), summary.hasEnded() ? summary.updated() : now);
-        WorkflowFailure failure = status.has("failure") ? WorkflowFailure.read(status.path("failure")) : null;
+        FailureView failure = status.has("failure") ? FailureView.read(status.path("failure")) : null;
         Reference parent = reference(
                 request,
                 status.path("parentAppId").asText(),

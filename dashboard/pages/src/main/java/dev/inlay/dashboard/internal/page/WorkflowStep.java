@@ -53,7 +53,7 @@ final class WorkflowStep {
         /** When a timer is to fire. */
         @Nullable Instant due;
 
-        @Nullable WorkflowFailure failure;
+        @Nullable FailureView failure;
 
         Part(Instant start, Status status, boolean isBackoff) {
             this.start = start;
@@ -62,7 +62,7 @@ final class WorkflowStep {
         }
 
         /** The first outcome counts: a result that comes after the timeout changes nothing. */
-        boolean finish(Status outcome, Instant time, @Nullable WorkflowFailure cause) {
+        boolean finish(Status outcome, Instant time, @Nullable FailureView cause) {
             if (end != null) {
                 return false;
             }

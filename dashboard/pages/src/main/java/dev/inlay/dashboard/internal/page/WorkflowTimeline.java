@@ -42,7 +42,7 @@ record WorkflowTimeline(Instant from, Instant until) {
             @Nullable Instant due,
             String input,
             String result,
-            @Nullable WorkflowFailure failure,
+            @Nullable FailureView failure,
             int attemptCount,
             List<Attempt> attempts,
             List<Bar> bars) {}
@@ -89,7 +89,7 @@ record WorkflowTimeline(Instant from, Instant until) {
             if (!part.isBackoff) {
                 Part next = i + 1 < step.parts.size() ? step.parts.get(i + 1) : part;
                 Instant due = next.due;
-                WorkflowFailure failure = part.failure;
+                FailureView failure = part.failure;
                 attempts.add(new Attempt(
                         part.number,
                         part.status,

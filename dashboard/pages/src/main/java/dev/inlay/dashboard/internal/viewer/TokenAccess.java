@@ -59,7 +59,7 @@ public final class TokenAccess implements Access {
 
     @Override
     public Mono<Login> login(HttpHeaders headers, Map<String, String> parameters) {
-        return Secrets.areEqual(parameters.getOrDefault("t", ""), token)
+        return ViewerSecrets.areEqual(parameters.getOrDefault("t", ""), token)
                 ? Mono.just(new Login("/overview", cookie.name() + "=" + session + "; " + cookie.attributes()))
                 : Mono.error(new RefusedException(UNAUTHORIZED, "This link is not valid", advice));
     }
@@ -68,7 +68,7 @@ public final class TokenAccess implements Access {
     private boolean isAllowed(HttpHeaders headers) {
         String authorization = headers.get("Authorization", "");
         return authorization.startsWith(BEARER)
-                ? Secrets.areEqual(authorization.substring(BEARER.length()), token)
-                : RequestCookies.valuesOf(cookie.name(), headers).anyMatch(value -> Secrets.areEqual(value, session));
+                ? ViewerSecrets.areEqual(authorization.substring(BEARER.length()), token)
+                : RequestCookies.valuesOf(cookie.name(), headers).anyMatch(value -> ViewerSecrets.areEqual(value, session));
     }
 }

@@ -3,7 +3,7 @@ package dev.inlay.dashboard.internal.manifest;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.inlay.component.AppIdentity;
-import dev.inlay.component.ResourceLoader;
+import dev.inlay.internal.component.ResourceLoader;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

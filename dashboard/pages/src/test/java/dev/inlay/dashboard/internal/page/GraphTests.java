@@ -47,11 +47,11 @@ class GraphTests {
         Edge passing = call("client", "prices");
         List<Edge> edges = List.of(call("client", "orders"), call("orders", "prices"), passing);
 
-        Rows rows = new Rows(Columns.of(List.of(), edges), edges);
+        GraphRows rows = new GraphRows(Columns.of(List.of(), edges), edges);
 
         assertThat(rows.route(passing)).hasSize(3);
         int distance = Math.abs(rows.route(passing).get(1).y - rows.of(new Key("orders", false)).y);
-        assertThat(distance).isGreaterThan(Rows.NODE_HEIGHT / 2);
+        assertThat(distance).isGreaterThan(GraphRows.NODE_HEIGHT / 2);
     }
 
     @Test

@@ -17,7 +17,7 @@ import reactor.test.scheduler.VirtualTimeScheduler;
 class JobModelTests {
 
     private static String cause(String reason) {
-        return new FailedTriggers.Trigger("1", "mail", "", Instant.EPOCH, 1, reason, null, "").cause();
+        return new FailedTriggerList.Trigger("1", "mail", "", Instant.EPOCH, 1, reason, null, "").cause();
     }
 
     private static JobApi.Run run(String state, int second) {

@@ -95,7 +95,7 @@ class WorkflowHistoryTests {
             """))
                 .extracting(Row::status, Row::due, Row::failure)
                 .containsExactly(
-                        tuple(Status.WAITING, Instant.ofEpochSecond(200), new WorkflowFailure("IO", "busy", "")));
+                        tuple(Status.WAITING, Instant.ofEpochSecond(200), new FailureView("IO", "busy", "")));
     }
 
     @Test
@@ -173,9 +173,9 @@ class WorkflowHistoryTests {
             2 'taskFailed':{'taskScheduledId':1,'failureDetails':{'errorMessage':'busy'}}
             """);
 
-        assertThat(history.causeOf(new WorkflowFailure("", "charge has failed: declined", "")))
+        assertThat(history.causeOf(new FailureView("", "charge has failed: declined", "")))
                 .isSameAs(history.steps().get(0));
-        assertThat(history.causeOf(new WorkflowFailure("", "other", "")))
+        assertThat(history.causeOf(new FailureView("", "other", "")))
                 .isSameAs(history.steps().get(1));
     }
 }

@@ -3,7 +3,7 @@ package dev.inlay.spring.dashboard.internal;
 import dev.inlay.InlayRuntime;
 import dev.inlay.spring.internal.dashboard.DashboardApi;
 import dev.inlay.spring.internal.dashboard.DashboardProperties;
-import dev.inlay.spring.lifecycle.OutboxLifecycle;
+import dev.inlay.spring.internal.outbox.OutboxLifecycle;
 import dev.inlay.time.TimeSource;
 import java.util.Map;
 import org.springframework.beans.factory.ListableBeanFactory;
@@ -21,7 +21,7 @@ import org.springframework.util.ClassUtils;
 import org.springframework.web.servlet.handler.SimpleUrlHandlerMapping;
 
 /** {@link AutoConfiguration Auto-configuration} for the dashboard, which is off unless a property turns it on. */
-@AutoConfiguration(afterName = "dev.inlay.spring.autoconfigure.InlayAutoConfiguration")
+@AutoConfiguration(afterName = "dev.inlay.spring.internal.runtime.InlayAutoConfiguration")
 @ConditionalOnProperty(name = "inlay.dashboard.enabled", havingValue = "true")
 @ConditionalOnBean(InlayRuntime.class)
 @EnableConfigurationProperties(DashboardProperties.class)

@@ -3,7 +3,7 @@ package dev.inlay.spring.dashboard.internal;
 import dev.inlay.dashboard.internal.viewer.Access;
 import dev.inlay.dashboard.internal.viewer.ApplicationViewer;
 import dev.inlay.dashboard.internal.viewer.RequestCookies;
-import dev.inlay.dashboard.internal.viewer.Secrets;
+import dev.inlay.dashboard.internal.viewer.ViewerSecrets;
 import dev.inlay.spring.internal.dashboard.DashboardProperties;
 import io.netty.handler.codec.http.HttpHeaders;
 import java.util.Map;
@@ -99,7 +99,7 @@ final class RoleAuthorization implements DashboardAuthorization {
         Optional<String> known = RequestCookies.valuesOf(FORM_COOKIE, headers)
                 .filter(FORM_TOKEN.asMatchPredicate())
                 .findFirst();
-        String token = known.orElseGet(Secrets::create);
+        String token = known.orElseGet(ViewerSecrets::create);
         return new Access.Visit(
                 viewer,
                 token,

@@ -2,8 +2,8 @@ package dev.inlay.spring.dashboard.internal;
 
 import dev.inlay.dashboard.internal.viewer.Access;
 import dev.inlay.dashboard.internal.viewer.ApplicationViewer;
-import dev.inlay.dashboard.internal.viewer.Secrets;
 import dev.inlay.dashboard.internal.viewer.TokenAccess;
+import dev.inlay.dashboard.internal.viewer.ViewerSecrets;
 import dev.inlay.spring.internal.dashboard.DashboardProperties;
 import io.netty.handler.codec.http.HttpHeaders;
 import java.net.InetAddress;
@@ -35,9 +35,9 @@ final class TokenAuthorization implements DashboardAuthorization {
     TokenAuthorization(String appId, DashboardProperties properties) {
         String configured = Objects.requireNonNullElse(properties.token(), "");
         this.isGenerated = configured.isEmpty();
-        this.token = isGenerated ? Secrets.create() : configured;
+        this.token = isGenerated ? ViewerSecrets.create() : configured;
         // Browsers send a cookie to all ports of a host.
-        this.cookie = "inlay-dashboard-" + Secrets.hash(appId).substring(0, 8);
+        this.cookie = "inlay-dashboard-" + ViewerSecrets.hash(appId).substring(0, 8);
         if (!TOKEN.matcher(token).matches()) {
             // Spring Boot's own exception for an invalid property would log the value.
             throw new IllegalArgumentException(

@@ -2,7 +2,7 @@ package dev.inlay.spring.internal.actuator;
 
 import dev.inlay.InlayRuntime;
 import dev.inlay.spring.internal.dashboard.DashboardApi;
-import dev.inlay.spring.lifecycle.OutboxLifecycle;
+import dev.inlay.spring.internal.outbox.OutboxLifecycle;
 import dev.inlay.time.TimeSource;
 import java.nio.charset.StandardCharsets;
 import java.security.Principal;

@@ -1,14 +1,14 @@
 package dev.inlay.spring.internal.actuator;
 
-import dev.inlay.job.internal.trigger.ReservedJobs;
 import dev.inlay.InlayRuntime;
-import dev.inlay.actor.ActorRuntimeStatus;
-import dev.inlay.actor.RawActorClient;
 import dev.inlay.error.InlayException;
-import dev.inlay.job.RawJobClient;
-import dev.inlay.pubsub.RawPublishClient;
-import dev.inlay.pubsub.RawTopicClient;
-import dev.inlay.pubsub.SubscriptionStatus;
+import dev.inlay.internal.actor.ActorRuntimeStatus;
+import dev.inlay.internal.actor.RawActorClient;
+import dev.inlay.internal.job.client.RawJobClient;
+import dev.inlay.internal.job.model.ReservedJobs;
+import dev.inlay.internal.pubsub.RawPublishClient;
+import dev.inlay.internal.pubsub.RawTopicClient;
+import dev.inlay.internal.pubsub.SubscriptionStatus;
 import dev.inlay.spring.internal.report.MemberReport;
 import dev.inlay.spring.internal.report.ReportFields;
 import dev.inlay.time.TimeSource;

@@ -2,7 +2,7 @@ package dev.inlay.spring.internal.actuator;
 
 import dev.inlay.InlayRuntime;
 import dev.inlay.spring.InlayProperties;
-import dev.inlay.spring.lifecycle.OutboxLifecycle;
+import dev.inlay.spring.internal.outbox.OutboxLifecycle;
 import dev.inlay.time.TimeSource;
 import java.util.Arrays;
 import org.springframework.beans.factory.ObjectProvider;
@@ -21,7 +21,7 @@ import org.springframework.core.type.AnnotatedTypeMetadata;
 import org.springframework.util.ClassUtils;
 
 /** {@link AutoConfiguration Auto-configuration} for the endpoints {@code inlay} and {@code inlaydashboard}, if Actuator exposes them. */
-@AutoConfiguration(afterName = "dev.inlay.spring.autoconfigure.InlayAutoConfiguration")
+@AutoConfiguration(afterName = "dev.inlay.spring.internal.runtime.InlayAutoConfiguration")
 @ConditionalOnClass(ConditionalOnAvailableEndpoint.class)
 @ConditionalOnBean(InlayRuntime.class)
 public class InlayEndpointAutoConfiguration {

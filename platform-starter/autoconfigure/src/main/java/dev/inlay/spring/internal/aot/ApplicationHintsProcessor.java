@@ -1,7 +1,7 @@
 package dev.inlay.spring.internal.aot;
 
 import dev.inlay.actor.Actor;
-import dev.inlay.spring.AnnotatedTypes;
+import dev.inlay.spring.internal.AnnotatedTypes;
 import dev.inlay.spring.invoke.InvokeExchange;
 import java.util.List;
 import java.util.Objects;

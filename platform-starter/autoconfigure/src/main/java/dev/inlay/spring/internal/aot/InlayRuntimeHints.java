@@ -4,7 +4,7 @@ import dev.inlay.component.ComponentFactory;
 import dev.inlay.component.ComponentFactorySource;
 import dev.inlay.spring.internal.BlockingClients;
 import dev.inlay.spring.internal.datasource.DataSourceBeans;
-import dev.inlay.spring.redis.RedisConnectionProperties;
+import dev.inlay.spring.internal.redis.RedisConnectionProperties;
 import java.sql.Connection;
 import java.util.List;
 import java.util.ServiceLoader;
@@ -26,7 +26,7 @@ final class InlayRuntimeHints implements RuntimeHintsRegistrar {
             "META-INF/services/dev.inlay.*",
             "db/inlay/mysql/*.sql",
             "db/inlay/postgresql/*.sql",
-            "dev/inlay/component/*.txt",
+            "dev/inlay/internal/component/*.txt",
             "dev/inlay/component/postgres/*.sql",
             "dev/inlay/component/redis/*.lua");
 
@@ -53,7 +53,7 @@ final class InlayRuntimeHints implements RuntimeHintsRegistrar {
         hints.proxies()
                 .registerJdkProxy(
                         TypeReference.of(Connection.class),
-                        TypeReference.of("dev.inlay.spring.outbox.TimeLimitedDataSource$Discardable"));
+                        TypeReference.of("dev.inlay.spring.internal.transaction.TimeLimitedDataSource$Discardable"));
         if (ClassUtils.isPresent("org.springframework.web.servlet.DispatcherServlet", classes)) {
             hints.proxies().registerJdkProxy(TypeReference.of("jakarta.servlet.http.HttpServletRequest"));
         }

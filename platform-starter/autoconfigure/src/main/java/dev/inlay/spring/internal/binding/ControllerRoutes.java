@@ -1,6 +1,6 @@
 package dev.inlay.spring.internal.binding;
 
-import dev.inlay.binding.internal.BindingRegistry;
+import dev.inlay.internal.binding.BindingRegistry;
 import java.lang.reflect.AnnotatedElement;
 import java.lang.reflect.Method;
 import java.util.Arrays;

@@ -1,6 +1,6 @@
 package dev.inlay.spring.internal.call;
 
-import dev.inlay.actor.typed.ActorClass;
+import dev.inlay.internal.actor.typed.ActorClass;
 import org.springframework.beans.factory.config.ConfigurableBeanFactory;
 import org.springframework.beans.factory.config.EmbeddedValueResolver;
 

@@ -1,7 +1,7 @@
 package dev.inlay.spring.internal.call;
 
 import dev.inlay.InlayRuntime;
-import dev.inlay.block.BlockContext;
+import dev.inlay.internal.block.BlockContext;
 import dev.inlay.internal.call.BackgroundMethod;
 import dev.inlay.internal.call.ConnectionShare;
 import dev.inlay.internal.call.CrashCounter;
@@ -12,13 +12,13 @@ import dev.inlay.internal.call.RunSupervisor;
 import dev.inlay.internal.call.StoredContext;
 import dev.inlay.internal.call.WorkAdmission;
 import dev.inlay.internal.call.WorkerLimit;
+import dev.inlay.internal.time.BlockingCalls;
+import dev.inlay.internal.time.CallerContext;
+import dev.inlay.internal.workflow.LazyWorkflows;
+import dev.inlay.internal.workflow.typed.activity.SideStore;
 import dev.inlay.spring.BackgroundProperties;
 import dev.inlay.spring.InlayProperties;
 import dev.inlay.spring.internal.VirtualThreads;
-import dev.inlay.time.BlockingCalls;
-import dev.inlay.time.internal.CallerContext;
-import dev.inlay.workflow.internal.LazyWorkflows;
-import dev.inlay.workflow.internal.typed.activity.SideStore;
 import java.lang.reflect.Method;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;

@@ -1,8 +1,8 @@
 package dev.inlay.spring.internal.call;
 
 import dev.inlay.internal.call.RunSupervisor;
-import dev.inlay.spring.lifecycle.LifecyclePhases;
-import dev.inlay.time.Durations;
+import dev.inlay.internal.time.Durations;
+import dev.inlay.spring.internal.lifecycle.LifecyclePhases;
 import dev.inlay.time.TimeSource;
 import java.time.Duration;
 import org.jspecify.annotations.Nullable;

@@ -1,6 +1,5 @@
 package dev.inlay.spring.internal.call;
 
-import dev.inlay.error.ErrorMessages;
 import dev.inlay.internal.call.AdmittedCall;
 import dev.inlay.internal.call.BackgroundMethod;
 import dev.inlay.internal.call.Invocation;
@@ -10,7 +9,8 @@ import dev.inlay.internal.call.RunAbortedException;
 import dev.inlay.internal.call.RunSupervisor;
 import dev.inlay.internal.call.SupervisedRun;
 import dev.inlay.internal.delivery.HandBackException;
-import dev.inlay.time.internal.CallerContext;
+import dev.inlay.internal.error.ErrorMessages;
+import dev.inlay.internal.time.CallerContext;
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Method;
 import java.lang.reflect.Modifier;

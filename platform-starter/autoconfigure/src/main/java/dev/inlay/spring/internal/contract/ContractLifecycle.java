@@ -3,7 +3,7 @@ package dev.inlay.spring.internal.contract;
 import dev.inlay.InlayRuntime;
 import dev.inlay.internal.contract.Contracts;
 import dev.inlay.spring.InlayProperties;
-import dev.inlay.spring.lifecycle.LifecyclePhases;
+import dev.inlay.spring.internal.lifecycle.LifecyclePhases;
 import dev.inlay.time.TimeSource;
 import java.time.Duration;
 import org.slf4j.Logger;

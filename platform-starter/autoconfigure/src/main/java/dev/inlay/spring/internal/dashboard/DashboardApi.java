@@ -1,22 +1,22 @@
 package dev.inlay.spring.internal.dashboard;
 
-import dev.inlay.api.http.DashboardRoutes;
 import dev.inlay.InlayRuntime;
-import dev.inlay.cluster.ClusterStatus;
 import dev.inlay.codec.JsonCodec;
-import dev.inlay.error.ErrorMessages;
+import dev.inlay.internal.cluster.ClusterStatus;
+import dev.inlay.internal.endpoint.DashboardRoutes;
+import dev.inlay.internal.error.ErrorMessages;
 import dev.inlay.internal.host.ProcessName;
 import dev.inlay.message.InvokeRequest;
 import dev.inlay.message.InvokeResponse;
 import dev.inlay.message.MessageBody;
 import dev.inlay.message.MessageHeaders;
 import dev.inlay.message.MessageTooLargeException;
+import dev.inlay.spring.internal.outbox.Outbox;
+import dev.inlay.spring.internal.outbox.OutboxLifecycle;
 import dev.inlay.spring.internal.report.Finding;
 import dev.inlay.spring.internal.report.MemberReport;
 import dev.inlay.spring.internal.report.StrandedWork;
 import dev.inlay.spring.internal.report.UndeliveredMessages;
-import dev.inlay.spring.lifecycle.OutboxLifecycle;
-import dev.inlay.spring.outbox.Outbox;
 import dev.inlay.time.TimeSource;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;

@@ -1,7 +1,7 @@
 package dev.inlay.spring.internal.datasource;
 
 import dev.inlay.component.InvalidComponentException;
-import dev.inlay.error.ErrorMessages;
+import dev.inlay.internal.error.ErrorMessages;
 import dev.inlay.internal.sql.ConnectionSource;
 import dev.inlay.internal.sql.SqlProduct;
 import dev.inlay.spring.InlayDataSource;

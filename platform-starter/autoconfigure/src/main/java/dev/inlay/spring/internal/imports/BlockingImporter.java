@@ -1,14 +1,14 @@
 package dev.inlay.spring.internal.imports;
 
-import dev.inlay.StandaloneStore;
 import dev.inlay.configuration.ConfigurationClient;
 import dev.inlay.configuration.ConfigurationStore;
-import dev.inlay.error.ErrorMessages;
 import dev.inlay.error.InlayException;
 import dev.inlay.error.SecretError;
+import dev.inlay.internal.boot.StandaloneStore;
+import dev.inlay.internal.error.ErrorMessages;
 import dev.inlay.secret.SecretClient;
 import dev.inlay.secret.SecretStore;
-import dev.inlay.spring.autoconfigure.EarlyRuntimeSettings;
+import dev.inlay.spring.internal.runtime.EarlyRuntimeSettings;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;

@@ -1,4 +1,4 @@
-/** Takes durable methods away from Spring's scheduler. */
+/** Jobs and tasks as methods of beans, also in the application's transactions. */
 @NullMarked
 package dev.inlay.spring.internal.job;
 

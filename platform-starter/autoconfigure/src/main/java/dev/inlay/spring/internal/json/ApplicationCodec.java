@@ -1,9 +1,9 @@
 package dev.inlay.spring.internal.json;
 
 import dev.inlay.codec.JsonCodec;
-import dev.inlay.codec.internal.CodecVariants;
-import dev.inlay.codec.internal.CodecVariants.Variant;
-import dev.inlay.codec.internal.TypeOutline;
+import dev.inlay.internal.json.CodecVariants;
+import dev.inlay.internal.json.CodecVariants.Variant;
+import dev.inlay.internal.json.TypeOutline;
 import java.lang.reflect.Type;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;

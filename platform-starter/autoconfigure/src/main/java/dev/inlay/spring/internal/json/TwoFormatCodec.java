@@ -2,8 +2,8 @@ package dev.inlay.spring.internal.json;
 
 import dev.inlay.codec.CodecException;
 import dev.inlay.codec.JsonCodec;
-import dev.inlay.codec.internal.CodecVariants;
-import dev.inlay.codec.internal.TypeOutline;
+import dev.inlay.internal.json.CodecVariants;
+import dev.inlay.internal.json.TypeOutline;
 import dev.inlay.spring.InlayProperties.Mapper;
 import java.lang.reflect.Type;
 import java.util.Arrays;

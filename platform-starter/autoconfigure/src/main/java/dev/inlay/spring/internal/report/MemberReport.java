@@ -1,11 +1,11 @@
 package dev.inlay.spring.internal.report;
 
 import dev.inlay.InlayRuntime;
-import dev.inlay.actor.RawActorClient;
-import dev.inlay.cluster.ClusterStatus;
-import dev.inlay.cluster.internal.PortlessAddress;
+import dev.inlay.internal.actor.RawActorClient;
+import dev.inlay.internal.cluster.ClusterStatus;
+import dev.inlay.internal.cluster.PortlessAddress;
+import dev.inlay.internal.placement.ActorLocation;
 import dev.inlay.peer.PeerAddress;
-import dev.inlay.placement.ActorLocation;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;

@@ -1,16 +1,16 @@
 package dev.inlay.spring.internal.report;
 
-import dev.inlay.job.internal.trigger.ReservedJobs;
 import dev.inlay.internal.contract.Contracts;
 import dev.inlay.internal.contract.WorkKind;
-import dev.inlay.job.internal.DeclaredJobs;
-import dev.inlay.job.internal.DormantSchedule;
-import dev.inlay.job.internal.control.JobInventory;
-import dev.inlay.job.internal.run.JobRegistry;
-import dev.inlay.job.internal.trigger.TaskNames;
-import dev.inlay.scheduler.JobKey;
-import dev.inlay.scheduler.JobScheduler;
-import dev.inlay.scheduler.JobTarget;
+import dev.inlay.internal.job.client.DeclaredJobs;
+import dev.inlay.internal.job.client.DormantSchedule;
+import dev.inlay.internal.job.control.JobInventory;
+import dev.inlay.internal.job.model.ReservedJobs;
+import dev.inlay.internal.job.model.TaskNames;
+import dev.inlay.internal.job.run.JobRegistry;
+import dev.inlay.internal.schedule.JobKey;
+import dev.inlay.internal.schedule.JobScheduler;
+import dev.inlay.internal.schedule.JobTarget;
 import dev.inlay.spring.internal.report.Finding.Kind;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;

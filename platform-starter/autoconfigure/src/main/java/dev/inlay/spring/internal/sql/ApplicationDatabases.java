@@ -1,6 +1,6 @@
 package dev.inlay.spring.internal.sql;
 
-import dev.inlay.spring.outbox.SqlDatabase;
+import dev.inlay.spring.internal.transaction.SqlDatabase;
 import java.util.List;
 
 /** The databases that the application has transactions in, with JDBC or R2DBC. */

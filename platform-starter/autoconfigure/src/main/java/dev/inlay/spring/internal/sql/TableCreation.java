@@ -1,7 +1,7 @@
 package dev.inlay.spring.internal.sql;
 
 import dev.inlay.spring.InlayProperties;
-import dev.inlay.spring.outbox.SqlDatabase;
+import dev.inlay.spring.internal.transaction.SqlDatabase;
 import java.util.stream.Stream;
 import org.springframework.beans.factory.ListableBeanFactory;
 import org.springframework.util.ClassUtils;

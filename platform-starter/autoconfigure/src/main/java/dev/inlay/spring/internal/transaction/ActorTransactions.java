@@ -1,11 +1,10 @@
 package dev.inlay.spring.internal.transaction;
 
-import dev.inlay.actor.internal.JoinableTurn;
-import dev.inlay.pubsub.internal.TurnMessages;
-import dev.inlay.spring.outbox.CallerTransaction;
-import dev.inlay.state.internal.SqlTransaction;
-import dev.inlay.time.BlockingCalls;
-import dev.inlay.time.internal.DetachedScheduler;
+import dev.inlay.internal.actor.JoinableTurn;
+import dev.inlay.internal.pubsub.TurnMessages;
+import dev.inlay.internal.state.SqlTransaction;
+import dev.inlay.internal.time.BlockingCalls;
+import dev.inlay.internal.time.DetachedScheduler;
 import java.util.List;
 import java.util.concurrent.Future;
 import org.aopalliance.intercept.MethodInterceptor;

@@ -1,9 +1,8 @@
 package dev.inlay.spring.internal.transaction;
 
+import dev.inlay.internal.state.SqlTransaction;
+import dev.inlay.internal.state.TransactionalClients;
 import dev.inlay.spring.internal.LateLookup;
-import dev.inlay.spring.outbox.CallerTransaction;
-import dev.inlay.state.internal.SqlTransaction;
-import dev.inlay.state.internal.TransactionalClients;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Supplier;

@@ -1,12 +1,10 @@
 package dev.inlay.spring.internal.transaction;
 
 import dev.inlay.InlayRuntime;
-import dev.inlay.spring.autoconfigure.InlayAutoConfiguration;
-import dev.inlay.spring.autoconfigure.InlayOutboxAutoConfiguration;
-import dev.inlay.spring.outbox.JdbcDatabases;
-import dev.inlay.spring.outbox.R2dbcDatabase;
+import dev.inlay.internal.state.TransactionalClients;
+import dev.inlay.spring.internal.outbox.InlayOutboxAutoConfiguration;
+import dev.inlay.spring.internal.runtime.InlayAutoConfiguration;
 import dev.inlay.state.StateClient;
-import dev.inlay.state.internal.TransactionalClients;
 import dev.inlay.time.TimeSource;
 import io.r2dbc.spi.ConnectionFactory;
 import java.util.stream.Stream;

@@ -1,9 +1,7 @@
 package dev.inlay.spring.internal.transaction;
 
+import dev.inlay.internal.state.SqlTransaction;
 import dev.inlay.spring.internal.sql.R2dbcSql;
-import dev.inlay.spring.outbox.CallerTransaction;
-import dev.inlay.spring.outbox.R2dbcDatabase;
-import dev.inlay.state.internal.SqlTransaction;
 import reactor.core.publisher.Mono;
 
 /** The transaction in the Reactor context of the subscriber. */

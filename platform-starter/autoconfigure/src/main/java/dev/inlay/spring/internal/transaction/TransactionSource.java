@@ -1,6 +1,6 @@
 package dev.inlay.spring.internal.transaction;
 
-import dev.inlay.state.internal.SqlTransaction;
+import dev.inlay.internal.state.SqlTransaction;
 import reactor.core.publisher.Mono;
 
 /**

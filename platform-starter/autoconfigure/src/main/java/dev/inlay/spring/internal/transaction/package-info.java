@@ -1,4 +1,4 @@
-/** Lets the default state store take part in the transactions of the application. */
+/** The application's databases and transactions, in which state, locks, tasks, workflows and events take part. */
 @NullMarked
 package dev.inlay.spring.internal.transaction;
 

@@ -1,6 +1,6 @@
 package dev.inlay.spring.internal.web;
 
-import dev.inlay.app.internal.RouteHeader;
+import dev.inlay.internal.app.RouteHeader;
 import org.springframework.beans.factory.BeanFactoryUtils;
 import org.springframework.beans.factory.ListableBeanFactory;
 import org.springframework.core.Ordered;

@@ -1,6 +1,6 @@
 package dev.inlay.spring.internal.web;
 
-import dev.inlay.app.internal.RouteHeader;
+import dev.inlay.internal.app.RouteHeader;
 import jakarta.servlet.http.HttpServletRequest;
 import jakarta.servlet.http.HttpServletResponse;
 import org.jspecify.annotations.Nullable;

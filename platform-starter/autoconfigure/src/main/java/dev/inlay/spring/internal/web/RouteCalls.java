@@ -1,7 +1,7 @@
 package dev.inlay.spring.internal.web;
 
-import dev.inlay.app.AppChannel;
-import dev.inlay.app.internal.RouteHeader;
+import dev.inlay.internal.app.AppChannel;
+import dev.inlay.internal.app.RouteHeader;
 import dev.inlay.message.InvokeRequest;
 import dev.inlay.message.InvokeResponse;
 import dev.inlay.spring.internal.web.Routes.Presence;

@@ -1,6 +1,6 @@
 package dev.inlay.spring.internal.web;
 
-import dev.inlay.app.internal.RouteHeader;
+import dev.inlay.internal.app.RouteHeader;
 import org.springframework.web.reactive.HandlerMapping;
 import org.springframework.web.reactive.resource.ResourceWebHandler;
 import org.springframework.web.server.ServerWebExchange;

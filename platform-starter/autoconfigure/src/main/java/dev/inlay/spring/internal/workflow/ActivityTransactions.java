@@ -1,6 +1,6 @@
 package dev.inlay.spring.internal.workflow;
 
-import dev.inlay.workflow.internal.typed.activity.ExactlyOnce;
+import dev.inlay.internal.workflow.typed.activity.ExactlyOnce;
 import java.lang.reflect.Method;
 import org.jspecify.annotations.Nullable;
 

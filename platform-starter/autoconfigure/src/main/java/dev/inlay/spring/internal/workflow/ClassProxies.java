@@ -1,6 +1,6 @@
 package dev.inlay.spring.internal.workflow;
 
-import dev.inlay.workflow.internal.typed.declaration.Proxies;
+import dev.inlay.internal.workflow.typed.declaration.Proxies;
 import java.lang.reflect.InvocationHandler;
 import org.aopalliance.intercept.MethodInterceptor;
 import org.jspecify.annotations.Nullable;

@@ -1,8 +1,8 @@
 package dev.inlay.spring.internal.workflow;
 
-import dev.inlay.codec.internal.Supertypes;
 import dev.inlay.internal.bytecode.ClassFiles;
 import dev.inlay.internal.bytecode.MethodRef;
+import dev.inlay.internal.json.Supertypes;
 import dev.inlay.spring.internal.workflow.MethodOutline.Catch;
 import dev.inlay.workflow.Activities;
 import dev.inlay.workflow.Activity;

@@ -1,6 +1,6 @@
 package dev.inlay.spring.internal.workflow;
 
-import dev.inlay.codec.internal.Supertypes;
+import dev.inlay.internal.json.Supertypes;
 import java.lang.annotation.Annotation;
 import java.lang.reflect.AnnotatedArrayType;
 import java.lang.reflect.AnnotatedElement;

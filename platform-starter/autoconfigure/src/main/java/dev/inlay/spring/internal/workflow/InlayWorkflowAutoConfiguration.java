@@ -1,15 +1,15 @@
 package dev.inlay.spring.internal.workflow;
 
 import dev.inlay.InlayRuntime;
-import dev.inlay.spring.autoconfigure.InlayAutoConfiguration;
+import dev.inlay.internal.time.DetachedThreads;
+import dev.inlay.internal.workflow.LazyWorkflows;
+import dev.inlay.internal.workflow.typed.BeanWorkflows;
+import dev.inlay.internal.workflow.typed.ReplayMode;
+import dev.inlay.internal.workflow.typed.client.WorkflowOutbox;
 import dev.inlay.spring.internal.VirtualThreads;
 import dev.inlay.spring.internal.call.SpringAnnotations;
-import dev.inlay.time.internal.DetachedThreads;
+import dev.inlay.spring.internal.runtime.InlayAutoConfiguration;
 import dev.inlay.workflow.WorkflowClient;
-import dev.inlay.workflow.internal.LazyWorkflows;
-import dev.inlay.workflow.internal.typed.BeanWorkflows;
-import dev.inlay.workflow.internal.typed.ReplayMode;
-import dev.inlay.workflow.internal.typed.client.WorkflowOutbox;
 import java.util.concurrent.Executors;
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;

@@ -1,6 +1,6 @@
 package dev.inlay.spring.internal.workflow;
 
-import dev.inlay.spring.AnnotatedTypes;
+import dev.inlay.spring.internal.AnnotatedTypes;
 import dev.inlay.spring.internal.TestSlices;
 import dev.inlay.workflow.Activities;
 import dev.inlay.workflow.InvalidWorkflowException;

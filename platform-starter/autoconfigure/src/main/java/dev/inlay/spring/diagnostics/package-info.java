@@ -1,7 +1,0 @@
-/**
- * Failure analyzers, which describe why the application failed to start and what to do about it.
- */
-@NullMarked
-package dev.inlay.spring.diagnostics;
-
-import org.jspecify.annotations.NullMarked;

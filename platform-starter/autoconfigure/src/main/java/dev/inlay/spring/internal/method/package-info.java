@@ -1,0 +1,5 @@
+/** Methods of beans that the runtime calls. */
+@NullMarked
+package dev.inlay.spring.internal.method;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,7 +1,0 @@
-/**
- * Conversion between the message types of Spring and of the runtime.
- */
-@NullMarked
-package dev.inlay.spring.message;
-
-import org.jspecify.annotations.NullMarked;

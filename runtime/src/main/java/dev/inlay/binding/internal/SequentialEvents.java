@@ -1,4 +1,0 @@
-package dev.inlay.binding.internal;
-
-/** Marks an input binding that retries a failed event without limit, and cannot let later events pass it. */
-public interface SequentialEvents {}

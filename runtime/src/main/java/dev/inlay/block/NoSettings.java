@@ -1,9 +1,0 @@
-package dev.inlay.block;
-
-import dev.inlay.annotation.InternalApi;
-
-/** The settings of a building block without settings. */
-@InternalApi
-public enum NoSettings {
-    INSTANCE
-}

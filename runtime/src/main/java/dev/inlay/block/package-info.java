@@ -1,5 +1,0 @@
-/** What all building blocks share: their declaration, their lifecycle, and calls to components. */
-@NullMarked
-package dev.inlay.block;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,5 +1,0 @@
-/** Applies changed manifests to a running runtime. */
-@NullMarked
-package dev.inlay.component.reload;
-
-import org.jspecify.annotations.NullMarked;

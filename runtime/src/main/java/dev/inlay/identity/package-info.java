@@ -1,5 +1,0 @@
-/** The identity of a program: SPIFFE certificates issued by sentry, trust anchors, and TLS between programs. */
-@NullMarked
-package dev.inlay.identity;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,5 @@
+/** Reads and watches configuration stores. */
+@NullMarked
+package dev.inlay.internal.configuration;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,5 @@
+/** Calls language models. */
+@NullMarked
+package dev.inlay.internal.conversation;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,5 @@
+/** Conditions that users write in manifests. */
+@NullMarked
+package dev.inlay.internal.expression;
+
+import org.jspecify.annotations.NullMarked;

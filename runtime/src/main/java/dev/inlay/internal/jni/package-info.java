@@ -1,0 +1,5 @@
+/** Loads the native libraries of dependencies. */
+@NullMarked
+package dev.inlay.internal.jni;
+
+import org.jspecify.annotations.NullMarked;

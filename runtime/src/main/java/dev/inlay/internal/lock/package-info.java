@@ -1,0 +1,5 @@
+/** Takes, renews and releases locks. */
+@NullMarked
+package dev.inlay.internal.lock;
+
+import org.jspecify.annotations.NullMarked;

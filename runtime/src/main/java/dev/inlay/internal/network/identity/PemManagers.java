@@ -1,0 +1,54 @@
+package dev.inlay.internal.network.identity;
+
+import dev.inlay.internal.identity.Pem;
+import java.io.IOException;
+import java.security.GeneralSecurityException;
+import java.security.KeyStore;
+import java.security.cert.Certificate;
+import java.security.cert.X509Certificate;
+import javax.net.ssl.KeyManagerFactory;
+import javax.net.ssl.TrustManagerFactory;
+import org.jspecify.annotations.Nullable;
+
+/** Key managers and trust managers from the PEM text in a manifest. Text that is no PEM causes an IllegalArgumentException. */
+public final class PemManagers {
+
+    private static final char[] NO_PASSWORD = {};
+
+    private PemManagers() {}
+
+    public static KeyManagerFactory keys(String certificates, String key) throws GeneralSecurityException, IOException {
+        KeyStore store = emptyStore();
+        store.setKeyEntry(
+                "client",
+                Pem.privateKey(key),
+                NO_PASSWORD,
+                Pem.certificates(certificates).toArray(Certificate[]::new));
+        KeyManagerFactory managers = KeyManagerFactory.getInstance(KeyManagerFactory.getDefaultAlgorithm());
+        managers.init(store, NO_PASSWORD);
+        return managers;
+    }
+
+    /** @param authorities null for those of the JVM */
+    public static TrustManagerFactory trust(@Nullable String authorities) throws GeneralSecurityException, IOException {
+        KeyStore store = null;
+        if (authorities != null) {
+            store = emptyStore();
+            for (X509Certificate authority : Pem.certificates(authorities)) {
+                store.setCertificateEntry("authority-" + store.size(), authority);
+            }
+            if (store.size() == 0) {
+                throw new IllegalArgumentException("the text has no certificate");
+            }
+        }
+        TrustManagerFactory managers = TrustManagerFactory.getInstance(TrustManagerFactory.getDefaultAlgorithm());
+        managers.init(store);
+        return managers;
+    }
+
+    private static KeyStore emptyStore() throws GeneralSecurityException, IOException {
+        KeyStore store = KeyStore.getInstance("PKCS12");
+        store.load(null, null);
+        return store;
+    }
+}

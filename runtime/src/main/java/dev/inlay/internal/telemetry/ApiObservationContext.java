@@ -1,0 +1,35 @@
+package dev.inlay.internal.telemetry;
+
+import dev.inlay.message.InvokeRequest;
+import dev.inlay.message.InvokeResponse;
+import dev.inlay.message.MessageHeaders;
+import io.micrometer.observation.transport.Kind;
+import io.micrometer.observation.transport.ReceiverContext;
+import org.jspecify.annotations.Nullable;
+
+/** The context of an observed request to the HTTP API. Tracing reads the request headers. */
+public final class ApiObservationContext extends ReceiverContext<MessageHeaders> {
+
+    private final InvokeRequest request;
+    private @Nullable InvokeResponse response;
+
+    /** Has the span kind that Dapr uses: for the application, the API call is part of its own outgoing call. */
+    ApiObservationContext(InvokeRequest request) {
+        super(MessageHeaders::first, Kind.CLIENT);
+        this.request = request;
+        setCarrier(request.headers());
+    }
+
+    public InvokeRequest request() {
+        return request;
+    }
+
+    /** The response; null if there is none yet, or at all. */
+    public @Nullable InvokeResponse response() {
+        return response;
+    }
+
+    void setResponse(@Nullable InvokeResponse response) {
+        this.response = response;
+    }
+}

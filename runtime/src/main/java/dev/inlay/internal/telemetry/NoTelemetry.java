@@ -1,0 +1,6 @@
+package dev.inlay.internal.telemetry;
+
+/** Disabled telemetry. */
+enum NoTelemetry implements Telemetry {
+    INSTANCE
+}

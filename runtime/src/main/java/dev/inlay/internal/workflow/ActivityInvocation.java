@@ -1,0 +1,37 @@
+package dev.inlay.internal.workflow;
+
+import dev.inlay.internal.workflow.core.WorkflowGeneration;
+import dev.inlay.protocol.internal.workflow.HistoryEvent;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * One call of an activity.
+ *
+ * @param executionId of the workflow's run; empty if it is not known
+ * @param task the event that has scheduled it
+ * @param stop null if its workflow cannot stop it
+ */
+public record ActivityInvocation(
+        String instanceId,
+        long generation,
+        String executionId,
+        HistoryEvent task,
+        @Nullable StopSignal stop) {
+
+    public ActivityInvocation(String instanceId, long generation, String executionId, HistoryEvent task) {
+        this(instanceId, generation, executionId, task, null);
+    }
+
+    ActivityInvocation with(StopSignal signal) {
+        return new ActivityInvocation(instanceId, generation, executionId, task, signal);
+    }
+
+    static ActivityInvocation of(WorkflowGeneration run, HistoryEvent task) {
+        return new ActivityInvocation(run.instanceId(), run.generation(), run.executionId(), task);
+    }
+
+    /** That of the workflow. */
+    public String appId() {
+        return task.getRouter().getSourceAppID();
+    }
+}

@@ -1,0 +1,128 @@
+package dev.inlay.internal.workflow.activation;
+
+import dev.inlay.internal.workflow.core.StoredInstance;
+import dev.inlay.protocol.internal.workflow.HistoryEvent;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.SplittableRandom;
+import org.jspecify.annotations.Nullable;
+
+/** The reminder that makes a later activation take over what this one leaves pending. {@link Activation} lists the rules. */
+public final class RecoveryReminder {
+
+    /** Of a reminder that replaces one that has fired. */
+    public static final Duration DELAY = Duration.ofSeconds(10);
+
+    /** Most steps and activities end within this time, and after a crash somebody may be waiting for them. */
+    private static final Duration FIRST_DELAY = Duration.ofSeconds(3);
+
+    private static final Duration HAND_OVER_DELAY = Duration.ofSeconds(1);
+    private static final int SPREAD_SECONDS = 60;
+    private static final long MIN_BACKOFF_SECONDS = 60;
+    private static final long MAX_BACKOFF_SECONDS = 240;
+
+    /** daprd runs the inbox for a name that begins with {@code new-event}. */
+    private static final String PREFIX = "new-event-guard-";
+
+    private final ActivationContext context;
+    private final String ownPrefix;
+    private int created;
+    private @Nullable String name;
+
+    /** Whether the last reminder is due too late for anything but the retry of a stall. */
+    private boolean isBackedOff;
+
+    RecoveryReminder(ActivationContext context, String activationId) {
+        this.context = context;
+        this.ownPrefix = PREFIX + activationId + "-";
+    }
+
+    /** Whether this is the name of a recovery reminder of any activation. */
+    public static boolean matches(String reminder) {
+        return reminder.startsWith(PREFIX);
+    }
+
+    boolean isOwn(String reminder) {
+        return reminder.startsWith(ownPrefix);
+    }
+
+    /** Returns the state that leads to the next one with a reminder in place. */
+    State before(State next) {
+        return arm(next, context.now.plus(FIRST_DELAY), false);
+    }
+
+    /** The same after a reminder has fired. Each renewal costs the scheduler two writes, so a backlog renews once a minute. */
+    State renewBefore(State next, boolean isInBacklog) {
+        return arm(next, isInBacklog ? spreadAfter(DELAY) : context.now.plus(DELAY), false);
+    }
+
+    /**
+     * The same if only the retry of a step is pending that needs new code. Waiting as long as that has lasted is an exponential back-off that needs no counter.
+     *
+     * @param isIndexed whether an instance with new code can find the workflow, and wake it earlier
+     */
+    State backOffBefore(State next, boolean isIndexed) {
+        StoredInstance instance = context.instance;
+        List<HistoryEvent> events = instance.history().events();
+        HistoryEvent since = instance.isBlocked()
+                ? events.get(events.size() - 1)
+                : instance.inbox().get(0);
+        long age = context.now.getEpochSecond() - since.getTimestamp().getSeconds();
+        if (age < DELAY.toSeconds()) {
+            return renewBefore(next, false);
+        }
+        Duration backoff = Duration.ofSeconds(Math.max(MIN_BACKOFF_SECONDS, Math.min(age, MAX_BACKOFF_SECONDS)));
+        return arm(next, spreadAfter(isIndexed ? backoff : DELAY), true);
+    }
+
+    private State arm(State next, Instant due, boolean backsOff) {
+        if (name != null && (backsOff || !isBackedOff)) {
+            return next;
+        }
+        isBackedOff = backsOff;
+        create(due);
+        return new State.Arming(next);
+    }
+
+    /** Spreads a burst of workflows evenly over a minute. The reminders of one second share the scheduler's claims and commits. */
+    private Instant spreadAfter(Duration delay) {
+        // The hash codes of numbered ids would leave some seconds empty.
+        int own = new SplittableRandom(context.instance.id().hashCode()).nextInt(SPREAD_SECONDS);
+        long first = context.now.plus(delay).getEpochSecond() + 1;
+        return Instant.ofEpochSecond(first + Math.floorMod(own - first, SPREAD_SECONDS));
+    }
+
+    /** Lets the next activation begin before the current reminder is due. */
+    void handOver() {
+        create(context.now.plus(HAND_OVER_DELAY));
+    }
+
+    private void create(Instant due) {
+        context.emit(new Command.CreateReminder(ownPrefix + ++created, due));
+    }
+
+    /** A reminder that has backed off is deleted only now that its replacement exists. */
+    void created() {
+        delete();
+        name = ownPrefix + created;
+    }
+
+    void fired(String reminder) {
+        if (reminder.equals(name)) {
+            name = null;
+        }
+    }
+
+    /** Null if there is no reminder. */
+    @Nullable String name() {
+        return name;
+    }
+
+    void delete() {
+        if (name != null) {
+            context.emit(new Command.DeleteReminder(name));
+            name = null;
+        }
+    }
+}

@@ -1,4 +1,0 @@
-package dev.inlay.job.internal.control;
-
-/** The job to cancel, and the method in whose history that is recorded. */
-public record CancelRequest(String job, String method, HistoryLimits limits) {}

@@ -1,5 +1,0 @@
-/** What a scheduler does for an application beside triggers: pauses, cancellations, rate limits and the history of runs. */
-@NullMarked
-package dev.inlay.job.internal.control;
-
-import org.jspecify.annotations.NullMarked;

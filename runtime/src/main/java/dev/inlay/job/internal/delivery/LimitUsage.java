@@ -1,8 +1,0 @@
-package dev.inlay.job.internal.delivery;
-
-/**
- * How many triggers run and wait under a concurrency limit.
- *
- * @param concurrencyKey empty for the limit of the whole target
- */
-public record LimitUsage(String target, String concurrencyKey, int running, int waiting) {}

@@ -1,5 +1,0 @@
-/** Metrics with Dapr's names and labels, so that dashboards and alerts for Dapr work unchanged. */
-@NullMarked
-package dev.inlay.metrics;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,5 +1,0 @@
-/** The connection of an instance to Dapr's control plane. */
-@NullMarked
-package dev.inlay.operator;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,5 +1,0 @@
-/** What the starter needs of publish/subscribe. Not API. */
-@NullMarked
-package dev.inlay.pubsub.internal;
-
-import org.jspecify.annotations.NullMarked;

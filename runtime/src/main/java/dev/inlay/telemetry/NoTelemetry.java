@@ -1,6 +1,0 @@
-package dev.inlay.telemetry;
-
-/** Disabled telemetry. */
-enum NoTelemetry implements Telemetry {
-    INSTANCE
-}

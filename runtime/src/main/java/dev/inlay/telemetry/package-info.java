@@ -1,7 +1,0 @@
-/**
- * Observations for metrics and traces, their names and keys, and the propagation of trace context.
- */
-@NullMarked
-package dev.inlay.telemetry;
-
-import org.jspecify.annotations.NullMarked;

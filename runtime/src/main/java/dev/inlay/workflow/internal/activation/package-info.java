@@ -1,5 +1,0 @@
-/** An activation of a workflow as a state machine: inputs in, commands out. No clock, thread or socket. Begin with {@code Activation}. */
-@NullMarked
-package dev.inlay.workflow.internal.activation;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,5 +1,0 @@
-/** Finds workflows: by the index of the state store, which is kept up to date here, or by a scan of its keys. */
-@NullMarked
-package dev.inlay.workflow.internal.search;
-
-import org.jspecify.annotations.NullMarked;

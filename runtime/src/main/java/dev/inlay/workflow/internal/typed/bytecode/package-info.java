@@ -1,5 +1,0 @@
-/** Reads from class files what the methods on a stack do around a call. */
-@NullMarked
-package dev.inlay.workflow.internal.typed.bytecode;
-
-import org.jspecify.annotations.NullMarked;

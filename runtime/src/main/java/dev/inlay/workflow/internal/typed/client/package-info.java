@@ -1,5 +1,0 @@
-/** Sends starts and messages to workflows, for clients and for other workflows. */
-@NullMarked
-package dev.inlay.workflow.internal.typed.client;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,5 +1,0 @@
-/** What the classes of an application declare: workflows, activities, their names and signatures, and how their values are stored. */
-@NullMarked
-package dev.inlay.workflow.internal.typed.declaration;
-
-import org.jspecify.annotations.NullMarked;

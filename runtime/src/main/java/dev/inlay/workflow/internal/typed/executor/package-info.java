@@ -1,5 +1,0 @@
-/** Runs the code of a workflow. Start at {@code Interpreter}, and at {@code Branches} for tasks and handlers. */
-@NullMarked
-package dev.inlay.workflow.internal.typed.executor;
-
-import org.jspecify.annotations.NullMarked;

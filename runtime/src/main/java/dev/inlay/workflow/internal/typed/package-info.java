@@ -1,5 +1,0 @@
-/** The worker that runs {@code @Workflow} classes and {@code @Activities} beans in the process of the engine, and their client. */
-@NullMarked
-package dev.inlay.workflow.internal.typed;
-
-import org.jspecify.annotations.NullMarked;

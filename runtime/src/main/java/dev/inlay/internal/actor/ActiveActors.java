@@ -32,7 +32,7 @@ import reactor.core.publisher.Mono;
  */
 public final class ActiveActors {
 
-    private static final Logger LOG = LoggerFactory.getLogger("dapr.runtime.actor");
+    private static final Logger LOG = LoggerFactory.getLogger(ActiveActors.class);
 
     /**
      * How long placement waits for the application's own work, unless calls take longer. Half of the time after which the

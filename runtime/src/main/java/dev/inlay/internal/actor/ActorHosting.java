@@ -29,7 +29,7 @@ import reactor.core.publisher.Mono;
  */
 public final class ActorHosting implements ActorRegistry {
 
-    private static final Logger LOG = LoggerFactory.getLogger("dapr.runtime.actor");
+    private static final Logger LOG = LoggerFactory.getLogger(ActorHosting.class);
 
     /** The name in Dapr's health responses. */
     private static final String READINESS = "internal-placement-service";

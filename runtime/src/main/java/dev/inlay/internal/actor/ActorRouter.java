@@ -50,7 +50,7 @@ import reactor.util.retry.Retry;
  */
 public final class ActorRouter implements IncomingActorCalls, RuntimeActorCalls {
 
-    private static final Logger LOG = LoggerFactory.getLogger("dapr.runtime.actor");
+    private static final Logger LOG = LoggerFactory.getLogger(ActorRouter.class);
 
     static final String CHAIN_HEADER = "Dapr-Reentrancy-Id";
 

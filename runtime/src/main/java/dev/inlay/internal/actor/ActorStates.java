@@ -47,7 +47,7 @@ import reactor.core.publisher.Mono;
  */
 public final class ActorStates {
 
-    private static final Logger LOG = LoggerFactory.getLogger("dapr.runtime.actor");
+    private static final Logger LOG = LoggerFactory.getLogger(ActorStates.class);
 
     private static final String SEPARATOR = "||";
 

@@ -22,7 +22,7 @@ import reactor.core.publisher.Mono;
 /** Deactivates actors: drains their calls, tells the application, and cleans up. Thread-safe. */
 final class Deactivations {
 
-    private static final Logger LOG = LoggerFactory.getLogger("dapr.runtime.actor");
+    private static final Logger LOG = LoggerFactory.getLogger(Deactivations.class);
 
     /** For the application's own work when an actor is deactivated. */
     private static final Duration TIMEOUT = Duration.ofSeconds(10);

@@ -18,7 +18,7 @@ import org.slf4j.LoggerFactory;
  */
 public final class Eviction {
 
-    private static final Logger LOG = LoggerFactory.getLogger("dapr.runtime.actor");
+    private static final Logger LOG = LoggerFactory.getLogger(Eviction.class);
 
     private static final Comparator<Candidate> ORDER =
             Comparator.comparing(Candidate::hasTimers).thenComparingLong(candidate -> -candidate.unusedNanos());

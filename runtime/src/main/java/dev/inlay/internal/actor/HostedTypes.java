@@ -15,7 +15,7 @@ import org.slf4j.LoggerFactory;
 /** Reads the actor types from the configuration of an application. */
 final class HostedTypes {
 
-    private static final Logger LOG = LoggerFactory.getLogger("dapr.runtime.actor");
+    private static final Logger LOG = LoggerFactory.getLogger(HostedTypes.class);
 
     /** How long the placement services of Dapr and Inlay wait for an instance, if they are not configured. */
     static final Duration PLACEMENT_TIMEOUT = Duration.ofSeconds(8);

@@ -15,7 +15,7 @@ import org.slf4j.LoggerFactory;
 record ControlPlaneTopology(@Nullable Placement placement, JobScheduler scheduler, RuleDirectory rules)
         implements Topology {
 
-    private static final Logger LOG = LoggerFactory.getLogger("dapr.runtime.scheduler.watchhosts");
+    private static final Logger LOG = LoggerFactory.getLogger(ControlPlaneTopology.class);
 
     static Topology of(RuntimeBuilder builder, ComponentRegistry registry, RuntimeNetwork network) {
         AppIdentity app = builder.options.app();

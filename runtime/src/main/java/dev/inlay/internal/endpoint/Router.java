@@ -18,7 +18,7 @@ import reactor.core.publisher.Mono;
 public final class Router {
 
     /** The logger name of Dapr. */
-    private static final Logger LOG = LoggerFactory.getLogger("dapr.runtime.http-info");
+    private static final Logger LOG = LoggerFactory.getLogger(Router.class);
 
     private static final String USER_AGENT = "user-agent";
     private static final String INVOKE_ACTOR = "InvokeActor";

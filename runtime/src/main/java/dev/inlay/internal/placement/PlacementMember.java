@@ -26,7 +26,7 @@ public record PlacementMember(
         MoveListener listener,
         TypeCollisions collisions) {
 
-    private static final Logger LOG = LoggerFactory.getLogger("dapr.runtime.actor.placement");
+    private static final Logger LOG = LoggerFactory.getLogger(PlacementMember.class);
 
     /** Creates the tables as {@link HostTables#of} does, and logs the actor types that this application shares with others. */
     public HostTables tables(Map<String, Map<String, String>> appIds, long replicationFactor) {

@@ -12,7 +12,7 @@ import reactor.core.publisher.Mono;
 /** What an operator must know about triggers, in the same words in the runtime and in the control plane. Thread-safe. */
 public final class TriggerLog {
 
-    private static final Logger LOG = LoggerFactory.getLogger("dapr.runtime.scheduler");
+    private static final Logger LOG = LoggerFactory.getLogger(TriggerLog.class);
     private static final Duration WARNING_INTERVAL = Duration.ofMinutes(1);
 
     /** As for the turns of actors, which reminders are. */

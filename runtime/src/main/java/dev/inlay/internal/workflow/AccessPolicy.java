@@ -15,7 +15,7 @@ import org.slf4j.LoggerFactory;
 /** What one {@code WorkflowAccessPolicy} allows other applications. Immutable. */
 final class AccessPolicy {
 
-    private static final Logger LOG = LoggerFactory.getLogger("dapr.acl.workflow");
+    private static final Logger LOG = LoggerFactory.getLogger(AccessPolicy.class);
 
     /** What can be allowed. All but the last are operations on a workflow, and have their names in manifests. */
     enum Operation {

@@ -62,7 +62,7 @@ record Descendants(Function<String, Mono<StoredInstance>> read, Messenger messen
     private static void warnOfForgotten(WorkflowGeneration run) {
         long forgotten = run.start().getInlayLineage().getForgottenChildren();
         if (forgotten > 0) {
-            LoggerFactory.getLogger("dapr.runtime.wfengine")
+            LoggerFactory.getLogger(Descendants.class)
                     .warn(
                             "The purge of the workflow '{}' leaves {} children of its earliest runs, whose ids exceed the limit of its list"
                                     + " (cure: set inlay.workflows.retention, or let Inlay choose the ids of children)",

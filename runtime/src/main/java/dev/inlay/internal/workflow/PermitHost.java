@@ -42,7 +42,7 @@ final class PermitHost implements ActorHosts.Streaming {
     private final RuntimeActors actors;
     private final TimeSource time;
     private final Serial serial = new Serial(error ->
-            LoggerFactory.getLogger("dapr.runtime.wfengine").error("Failed to grant a permit for workflows", error));
+            LoggerFactory.getLogger(PermitHost.class).error("Failed to grant a permit for workflows", error));
 
     /** Those that have a stream. Only in tasks of the serial. */
     private final Map<ActorKey, Semaphore> semaphores = new HashMap<>();

@@ -23,7 +23,7 @@ import reactor.core.publisher.Mono;
 /** Performs side effects, with one attempt each. Thread-safe. */
 final class SideEffectExecutor {
 
-    private static final Logger LOG = LoggerFactory.getLogger("dapr.runtime.wfengine");
+    private static final Logger LOG = LoggerFactory.getLogger(SideEffectExecutor.class);
 
     private final AppIdentity self;
     private final WorkflowSettings settings;

@@ -24,7 +24,7 @@ import reactor.core.publisher.Mono;
  */
 final class StalledWorkflowSweep {
 
-    private static final Logger LOG = LoggerFactory.getLogger("dapr.runtime.wfengine");
+    private static final Logger LOG = LoggerFactory.getLogger(StalledWorkflowSweep.class);
 
     /** Changes of placement come in bursts. */
     private static final Duration DEBOUNCE = Duration.ofSeconds(1);

@@ -24,7 +24,7 @@ import org.slf4j.LoggerFactory;
  */
 final class StuckWorkflows {
 
-    private static final Logger LOG = LoggerFactory.getLogger("dapr.runtime.wfengine");
+    private static final Logger LOG = LoggerFactory.getLogger(StuckWorkflows.class);
 
     private static final Duration LEASE = RecoveryReminder.DELAY.multipliedBy(3);
 

@@ -42,7 +42,7 @@ import reactor.core.publisher.MonoSink;
  */
 public final class WorkerStreams implements Worker {
 
-    private static final Logger LOG = LoggerFactory.getLogger("dapr.runtime.wfengine");
+    private static final Logger LOG = LoggerFactory.getLogger(WorkerStreams.class);
 
     /** Activities have the id of their task. */
     private static final int OF_WORKFLOW = -1;

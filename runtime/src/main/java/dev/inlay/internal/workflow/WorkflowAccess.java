@@ -30,7 +30,7 @@ final class WorkflowAccess {
     /** All that the history of the caller says about a denial. */
     static final TaskFailureDetails FAILURE = Events.failure(Events.DENIED, Refusal.DENIED.ending());
 
-    private static final Logger LOG = LoggerFactory.getLogger("dapr.acl.workflow");
+    private static final Logger LOG = LoggerFactory.getLogger(WorkflowAccess.class);
 
     private final AppIdentity self;
     private final Function<ActorKey, Mono<StoredInstance>> store;

@@ -12,7 +12,7 @@ import org.slf4j.LoggerFactory;
 /** The {@code WorkflowAccessPolicy} resources of this application that are in force. Thread-safe. */
 final class WorkflowAccessPolicies {
 
-    private static final Logger LOG = LoggerFactory.getLogger("dapr.acl.workflow");
+    private static final Logger LOG = LoggerFactory.getLogger(WorkflowAccessPolicies.class);
 
     private List<Resource> resources = List.of();
     private volatile Map<String, AccessPolicy> inForce = Map.of();

@@ -190,7 +190,7 @@ public final class WorkflowEngine {
             stalled.restart();
         } else if (!isStopping) {
             stalled.pause();
-            LoggerFactory.getLogger("dapr.runtime.wfengine")
+            LoggerFactory.getLogger(WorkflowEngine.class)
                     .info("The last workflow worker has disconnected. Workflows wait until an instance has one");
         }
     }

@@ -29,7 +29,7 @@ import reactor.core.publisher.Mono;
 /** Turns what happens to workflows into metrics and spans. Thread-safe. */
 final class WorkflowObserver {
 
-    private static final Logger LOG = LoggerFactory.getLogger("dapr.runtime.wfengine");
+    private static final Logger LOG = LoggerFactory.getLogger(WorkflowObserver.class);
 
     /** Dapr's names of operations. */
     static final String ADD_EVENT = "add_event";

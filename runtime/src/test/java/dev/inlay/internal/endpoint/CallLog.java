@@ -12,7 +12,7 @@ import org.slf4j.LoggerFactory;
 /** Captures the API calls that the server logs during a test. */
 public final class CallLog extends AppenderBase<ILoggingEvent> implements AutoCloseable {
 
-    private final Logger logger = (Logger) LoggerFactory.getLogger("dapr.runtime.http-info");
+    private final Logger logger = (Logger) LoggerFactory.getLogger("dev.inlay.internal.endpoint.Router");
     private final BlockingQueue<ILoggingEvent> events = new LinkedBlockingQueue<>();
 
     public CallLog() {

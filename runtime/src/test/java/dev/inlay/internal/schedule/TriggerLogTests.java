@@ -18,7 +18,7 @@ class TriggerLogTests {
     }
 
     private static String warningFor(String reason) {
-        try (LogLines lines = new LogLines("dapr.runtime.scheduler")) {
+        try (LogLines lines = new LogLines("dev.inlay.internal")) {
             new TriggerLog(TimeSource.system())
                     .undelivered(new JobKey(JobTarget.APPLICATION, "report"), TriggerOutcome.declined(reason));
             return String.join("\n", lines.at(Level.WARN));

@@ -45,7 +45,7 @@ class AbsentApplicationTests {
         assertThat(lab.status("a").getRuntimeStatus()).isEqualTo(OrchestrationStatus.ORCHESTRATION_STATUS_TERMINATED);
 
         lab.killAll();
-        try (LogLines log = new LogLines("dapr.runtime.wfengine")) {
+        try (LogLines log = new LogLines("dev.inlay.internal.workflow")) {
             lab.pass(Duration.ofMinutes(5));
             assertThat(log.at(Level.WARN))
                     .anyMatch(line -> line.contains("terminate child in the application 'absent'"));

@@ -151,7 +151,7 @@ class ChangedCodeTests {
         beans.start("w", "");
         beans.lab.pass(Duration.ofMinutes(1));
 
-        try (LogLines log = new LogLines("dapr.runtime.wfengine")) {
+        try (LogLines log = new LogLines("dev.inlay.internal.workflow")) {
             beans.deployClasses(Scripted.class, Second.class);
             beans.lab.pass(Duration.ofSeconds(1));
             assertThat(log.at(Level.WARN)).isEmpty();

@@ -90,7 +90,7 @@ class DetachedWorkflowTests {
     @Test
     void aDetachedWorkflowNeedsAnIdAndTheFailureOfItsCallerIsLogged() {
         Lab lab = lab(1, false);
-        try (LogLines log = new LogLines("dapr.runtime.wfengine")) {
+        try (LogLines log = new LogLines("dev.inlay.internal.workflow")) {
             lab.start("starts", "caller", "");
 
             assertThat(lab.end("caller").getFailureDetails().getErrorMessage()).contains("has no instance id");

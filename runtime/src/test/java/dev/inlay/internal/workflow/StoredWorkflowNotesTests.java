@@ -114,7 +114,7 @@ class StoredWorkflowNotesTests {
     void aPurgeLeavesTheForgottenChildrenAndSaysHowManyTheyAre() throws IOException {
         load("forgotten");
 
-        try (LogLines log = new LogLines("dapr.runtime.wfengine")) {
+        try (LogLines log = new LogLines("dev.inlay.internal.workflow")) {
             assertThat(lab.result(lab.client().purge("loop", true, false))).isEqualTo(3);
 
             assertThat(log.at(Level.WARN)).singleElement().asString().contains("'loop' leaves 7 children");

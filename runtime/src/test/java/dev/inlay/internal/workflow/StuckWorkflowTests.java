@@ -52,7 +52,7 @@ class StuckWorkflowTests {
 
         private final Lab lab;
         private final DaprMetrics metrics;
-        private final LogLines log = new LogLines("dapr.runtime.wfengine");
+        private final LogLines log = new LogLines("dev.inlay.internal.workflow");
 
         Scenarios(boolean writesDaprReminders) {
             lab = new Lab(1, 1, Lab.settings(writesDaprReminders));

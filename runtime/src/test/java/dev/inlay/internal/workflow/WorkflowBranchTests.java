@@ -307,7 +307,7 @@ class WorkflowBranchTests {
             }
         });
         beans.failing.addAll(List.of("seen", "unseen"));
-        try (LogLines log = new LogLines("dapr.runtime.wfengine")) {
+        try (LogLines log = new LogLines("dev.inlay.internal.workflow")) {
             beans.start("w", "");
 
             assertThat(beans.result("w")).isEqualTo("caught");

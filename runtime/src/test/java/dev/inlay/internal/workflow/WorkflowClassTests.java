@@ -110,7 +110,7 @@ class WorkflowClassTests {
 
         final BeanLab beans;
         final Lab lab;
-        private final LogLines log = new LogLines("dapr.runtime.wfengine");
+        private final LogLines log = new LogLines("dev.inlay.internal.workflow");
 
         Scenarios(boolean writesDaprReminders) {
             beans = new BeanLab(1, 2, writesDaprReminders);

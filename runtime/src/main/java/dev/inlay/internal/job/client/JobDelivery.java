@@ -41,7 +41,7 @@ import reactor.core.publisher.Mono;
 record JobDelivery(BlockContext context, JobRegistry handlers, DeclaredJobs declared, KeptEvents events)
         implements JobHandler {
 
-    private static final Logger LOG = LoggerFactory.getLogger("dapr.runtime.scheduler.cluster");
+    private static final Logger LOG = LoggerFactory.getLogger(JobDelivery.class);
 
     /** The operation in Dapr's metrics. */
     private static final String OPERATION = "job_trigger_op";

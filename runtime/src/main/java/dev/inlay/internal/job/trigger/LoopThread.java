@@ -15,7 +15,7 @@ import reactor.util.retry.Retry;
 /** The thread that owns the state of a {@link TriggerLoop}, and the retries of its calls to the store. Thread-safe. */
 final class LoopThread {
 
-    static final Logger LOG = LoggerFactory.getLogger("dapr.scheduler.server");
+    static final Logger LOG = LoggerFactory.getLogger(LoopThread.class);
     static final Duration RETRY_DELAY = Duration.ofSeconds(1);
 
     private final Scheduler.Worker worker;

@@ -26,7 +26,7 @@ import reactor.core.publisher.Sinks;
  */
 public final class ReplicaRegistration {
 
-    private static final Logger LOG = LoggerFactory.getLogger("dapr.scheduler.server");
+    private static final Logger LOG = LoggerFactory.getLogger(ReplicaRegistration.class);
 
     private static final Duration PERIOD = Duration.ofSeconds(1);
     private static final Duration MAX_SILENCE = Duration.ofSeconds(3);

@@ -34,7 +34,7 @@ import reactor.core.publisher.Mono;
  */
 public final class ControlPlaneClient {
 
-    private static final Logger SECURITY = LoggerFactory.getLogger("dapr.runtime.security");
+    private static final Logger SECURITY = LoggerFactory.getLogger(ControlPlaneClient.class);
     private static final Logger LOG = LoggerFactory.getLogger(ControlPlaneClient.class);
 
     private static final String OPERATOR = "dapr-operator";

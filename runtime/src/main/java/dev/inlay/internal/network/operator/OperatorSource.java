@@ -33,7 +33,7 @@ import reactor.util.retry.RetryBackoffSpec;
 final class OperatorSource implements ManifestSource {
 
     private static final Logger LOG = LoggerFactory.getLogger(OperatorSource.class);
-    private static final Logger RECONCILER = LoggerFactory.getLogger("dapr.runtime.hotreload.reconciler");
+    private static final Logger RECONCILER = LoggerFactory.getLogger(OperatorSource.class);
 
     /** Dapr's timeout for the first response. */
     static final Duration CONNECT_TIMEOUT = Duration.ofSeconds(30);

@@ -30,7 +30,7 @@ import reactor.core.publisher.Mono;
  */
 public final class PlacementClient extends TablePlacement {
 
-    private static final Logger LOG = LoggerFactory.getLogger("dapr.runtime.actor.placement");
+    private static final Logger LOG = LoggerFactory.getLogger(PlacementClient.class);
 
     private static final Duration MIN_BACKOFF = Duration.ofMillis(200);
     private static final Duration MAX_BACKOFF = Duration.ofSeconds(1);

@@ -22,7 +22,7 @@ import reactor.core.publisher.Mono;
 /** Asks one of the configured schedulers for the addresses of all, now and after each change. Thread-safe. */
 final class HostWatch {
 
-    private static final Logger LOG = LoggerFactory.getLogger("dapr.runtime.scheduler.watchhosts");
+    private static final Logger LOG = LoggerFactory.getLogger(HostWatch.class);
 
     private static final Duration FIRST_PAUSE = Duration.ofSeconds(1);
     private static final Duration MAX_PAUSE = Duration.ofSeconds(15);

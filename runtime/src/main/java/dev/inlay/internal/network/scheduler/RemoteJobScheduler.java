@@ -76,7 +76,7 @@ public final class RemoteJobScheduler implements JobScheduler {
     private static final QueueLimit UPLOAD_QUEUE =
             new QueueLimit(10_000, Runtime.getRuntime().maxMemory() / 4);
 
-    private static final Logger LOG = LoggerFactory.getLogger("dapr.runtime.scheduler.cluster");
+    private static final Logger LOG = LoggerFactory.getLogger(RemoteJobScheduler.class);
 
     private final SchedulerMessages messages;
     private final TriggerLog log;

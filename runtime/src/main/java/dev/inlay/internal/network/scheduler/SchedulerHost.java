@@ -22,7 +22,7 @@ import reactor.core.publisher.Mono;
 /** One instance of the scheduler: the connection for calls, and the streams of due jobs. Thread-safe. */
 final class SchedulerHost {
 
-    private static final Logger LOG = LoggerFactory.getLogger("dapr.runtime.scheduler.cluster");
+    private static final Logger LOG = LoggerFactory.getLogger(SchedulerHost.class);
 
     /** Dapr's number. A scheduler distributes jobs evenly over streams, so instances with fewer streams would get less. */
     private static final int STREAMS = 3;

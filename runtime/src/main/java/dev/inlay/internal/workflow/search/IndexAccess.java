@@ -16,7 +16,7 @@ import reactor.core.publisher.Mono;
 /** Opens the index of the state store for actors at its first use, and gives up one that is unusable. Thread-safe. */
 final class IndexAccess {
 
-    private static final Logger LOG = LoggerFactory.getLogger("dapr.runtime.wfengine");
+    private static final Logger LOG = LoggerFactory.getLogger(IndexAccess.class);
 
     private final ActorStore store;
     private final String app;

@@ -21,7 +21,7 @@ import reactor.core.publisher.Mono;
  */
 public final class PendingIndexUpdate {
 
-    private static final Logger LOG = LoggerFactory.getLogger("dapr.runtime.wfengine");
+    private static final Logger LOG = LoggerFactory.getLogger(PendingIndexUpdate.class);
 
     /** All workflows write at multiples of this, so they share batches, and a short one writes only its end. */
     private static final long TICK_NANOS = Duration.ofMillis(500).toNanos();

@@ -27,7 +27,7 @@ import reactor.core.publisher.Mono;
  */
 public record StoredWorkflows(ActorStore store, String keyPrefix, Function<String, Mono<StoredInstance>> reader) {
 
-    private static final Logger LOG = LoggerFactory.getLogger("dapr.runtime.wfengine");
+    private static final Logger LOG = LoggerFactory.getLogger(StoredWorkflows.class);
 
     private static final String KEY_SUFFIX = "||metadata";
 

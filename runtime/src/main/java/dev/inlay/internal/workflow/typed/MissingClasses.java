@@ -31,7 +31,7 @@ record MissingClasses(Catalog catalog, WorkflowSearch search) {
                 // The workflows of Dapr's SDKs have no version, or a name for it.
                 .filter(row -> row.version().matches("\\d+") && catalog.find(row.name(), row.version()) == null)
                 .distinct(row -> List.of(row.name(), row.version()))
-                .doOnNext(row -> LoggerFactory.getLogger("dapr.runtime.wfengine")
+                .doOnNext(row -> LoggerFactory.getLogger(MissingClasses.class)
                         .warn(
                                 "There is no @Workflow class for '{}' with the version {}, but workflows such as '{}' are open (cure: deploy it until they have ended, or terminate them)",
                                 row.name(),

@@ -171,7 +171,7 @@ class JobBlockTests implements AppChannel {
         status = 404;
         jobs.schedule("unknown", JobOptions.after(Duration.ofSeconds(1))).block();
 
-        try (LogLines log = new LogLines("dapr.runtime.scheduler")) {
+        try (LogLines log = new LogLines("dev.inlay.internal")) {
             advance(Duration.ofMinutes(61));
 
             assertThat(log.at(Level.ERROR))
@@ -224,7 +224,7 @@ class JobBlockTests implements AppChannel {
         jobs.schedule("hung", JobOptions.after(Duration.ofSeconds(1))).block();
         jobs.schedule("slow", JobOptions.after(Duration.ofSeconds(1))).block();
 
-        try (LogLines log = new LogLines("dapr.runtime.scheduler")) {
+        try (LogLines log = new LogLines("dev.inlay.internal")) {
             advance(Duration.ofSeconds(30));
             List<String> early = stuck(log);
             advance(Duration.ofSeconds(1));
@@ -249,7 +249,7 @@ class JobBlockTests implements AppChannel {
         status = 500;
         jobs.schedule("failing", JobOptions.after(Duration.ofSeconds(1))).block();
 
-        try (LogLines log = new LogLines("dapr.runtime.scheduler")) {
+        try (LogLines log = new LogLines("dev.inlay.internal")) {
             advance(Duration.ofSeconds(10));
 
             assertThat(log.at(Level.ERROR))

@@ -26,7 +26,7 @@ class HostWatchTests {
                 .usePlaintext()
                 .build()
                 .shutdownNow();
-        try (LogLines log = new LogLines("dapr.runtime.scheduler.watchhosts")) {
+        try (LogLines log = new LogLines("dev.inlay.internal.network.scheduler.HostWatch")) {
             HostWatch watch = new HostWatch(
                     List.of("absent"),
                     address -> {

@@ -166,7 +166,7 @@ class JobStreamTests {
         stream.onMessage(WatchJobsResponse.newBuilder().setName("first").build());
         stream.onMessage(last.build());
 
-        try (LogLines log = new LogLines("dapr.runtime.scheduler")) {
+        try (LogLines log = new LogLines("dev.inlay.internal")) {
             deliveries.forEach(delivery -> delivery.tryEmitError(new IllegalStateException("out of paper")));
 
             assertThat(log.at(Level.ERROR))

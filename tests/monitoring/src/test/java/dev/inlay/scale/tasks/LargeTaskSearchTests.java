@@ -107,7 +107,7 @@ class LargeTaskSearchTests {
                 "--inlay.isolated=false",
                 "--inlay.cluster.store=postgresql");
         jobs = application.getBean(JobClient.class).blocking();
-        List<String> warnings = warningsOf("dapr.runtime.scheduler");
+        List<String> warnings = warningsOf("dev.inlay.internal");
         jobs.pause("print");
         addWanted();
         addOthers();

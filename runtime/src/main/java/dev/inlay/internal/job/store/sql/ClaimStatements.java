@@ -30,7 +30,7 @@ import org.slf4j.LoggerFactory;
 /** The statements that move triggers into the queue of this replica, and out of it; see {@link JobStore}. */
 final class ClaimStatements {
 
-    private static final Logger LOG = LoggerFactory.getLogger("dapr.scheduler.server");
+    private static final Logger LOG = LoggerFactory.getLogger(ClaimStatements.class);
 
     /** How far a claim looks ahead while there are floors: jobs that were deleted before they were due are dead rows, too. */
     private static final Duration LOOK_AHEAD = Duration.ofSeconds(1);

@@ -38,7 +38,7 @@ import reactor.core.publisher.Mono;
  */
 public class SqlJobStore implements JobStore {
 
-    private static final Logger LOG = LoggerFactory.getLogger("dapr.scheduler.server");
+    private static final Logger LOG = LoggerFactory.getLogger(SqlJobStore.class);
 
     private final JobScope scope;
     private final Database database;

@@ -14,7 +14,7 @@ import org.slf4j.LoggerFactory;
 /** Logs every call when it ends, in Dapr's format. */
 record LoggingInterceptor(TimeSource time) implements ServerInterceptor {
 
-    private static final Logger LOG = LoggerFactory.getLogger("dapr.runtime.grpc.api-info");
+    private static final Logger LOG = LoggerFactory.getLogger(LoggingInterceptor.class);
 
     private static final Metadata.Key<String> USER_AGENT =
             Metadata.Key.of("user-agent", Metadata.ASCII_STRING_MARSHALLER);

@@ -56,7 +56,7 @@ import reactor.util.retry.Retry;
 /** Calls the methods of the beans that have activities. Thread-safe. */
 public final class ActivityRunner {
 
-    private static final Logger LOG = LoggerFactory.getLogger("dapr.runtime.wfengine");
+    private static final Logger LOG = LoggerFactory.getLogger(ActivityRunner.class);
 
     /** For that of an activity that has failed for good. */
     private static final Duration PROGRESS_TTL = Duration.ofDays(30);

@@ -8,7 +8,7 @@ import org.slf4j.LoggerFactory;
 /** What becomes of an attempt that has lost its right to run. Thread-safe. */
 public final class StopPolicy {
 
-    private static final Logger LOG = LoggerFactory.getLogger("dapr.runtime.wfengine");
+    private static final Logger LOG = LoggerFactory.getLogger(StopPolicy.class);
 
     private final Duration timeout;
 

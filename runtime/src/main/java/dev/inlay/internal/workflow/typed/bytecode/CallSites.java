@@ -76,7 +76,7 @@ final class CallSites {
                 throw new LinkageError("the class file of " + type.getName() + " cannot be read", e);
             } catch (RuntimeException | LinkageError e) {
                 sites.clear();
-                LoggerFactory.getLogger("dapr.runtime.wfengine")
+                LoggerFactory.getLogger(CallSites.class)
                         .warn(
                                 "The class file of {} cannot be parsed, so a cancellation can skip a call in its finally blocks: {} (cure: WorkflowContext.uncancellable)",
                                 type.getName(),

@@ -169,7 +169,7 @@ public final class Recorder {
                         + call.handler().name() + ", which has been executed (expected: one call)");
             }
             if (!signature.writeArguments(arguments, catalog.codec()).equals(call.input())) {
-                LoggerFactory.getLogger("dapr.runtime.wfengine")
+                LoggerFactory.getLogger(Recorder.class)
                         .warn(
                                 "The function that calls {} has run a second time for its result, with other arguments, which are not sent (cure: compute them outside the function)",
                                 called.name());

@@ -30,7 +30,7 @@ final class OnceTypes {
             }
             return found;
         } catch (IOException | ClassNotFoundException | RuntimeException | LinkageError e) {
-            LoggerFactory.getLogger("dapr.runtime.wfengine")
+            LoggerFactory.getLogger(OnceTypes.class)
                     .warn(
                             "The class file of {} cannot be read, so a renamed field in a value of WorkflowContext.once goes unnoticed: {}",
                             workflow.getName(),

@@ -118,7 +118,7 @@ public final class Values implements JsonCodec {
         if (isNew && (use == Use.NEW || inAnyForm != null)) {
             throw RoundTrips.refusal(type, Objects.requireNonNullElse(inAnyForm, loss));
         } else if (reported.add(type)) {
-            LoggerFactory.getLogger("dapr.runtime.wfengine")
+            LoggerFactory.getLogger(Values.class)
                     .warn(
                             "A value of a workflow or task is stored, but does not arrive as it was sent: {}",
                             RoundTrips.problem(type, loss));

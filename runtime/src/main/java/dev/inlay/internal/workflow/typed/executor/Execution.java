@@ -128,7 +128,7 @@ final class Execution implements Interpreter.Engine {
             leaveCode().ifPresent(reply -> reply.success(last));
         } catch (RuntimeException | Error e) {
             if (e instanceof StuckException && e.getCause() != null && isFirstStall()) {
-                LoggerFactory.getLogger("dapr.runtime.wfengine")
+                LoggerFactory.getLogger(Execution.class)
                         .error("The code of the workflow '{}' has thrown an exception", run.instanceId(), e.getCause());
             }
             leaveCode().ifPresent(reply -> reply.error(e instanceof Error ? new IllegalStateException(e) : e));

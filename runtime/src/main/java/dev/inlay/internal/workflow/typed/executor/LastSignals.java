@@ -141,7 +141,7 @@ final class LastSignals {
         }
         long unhandled = accepted() + deferred.stream().filter(Events::isSignal).count();
         if (!journal.isReplaying() && unhandled > 0) {
-            LoggerFactory.getLogger("dapr.runtime.wfengine")
+            LoggerFactory.getLogger(LastSignals.class)
                     .warn(
                             "The workflow '{}' has ended before it could handle {} of its signals, which remain in its history",
                             instanceId,

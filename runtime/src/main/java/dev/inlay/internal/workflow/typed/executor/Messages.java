@@ -176,7 +176,7 @@ public final class Messages {
                             + ": " + text + " (cure: give " + type.type().getSimpleName()
                             + " a method that takes the signal, or terminate the workflow)"));
         }
-        LoggerFactory.getLogger("dapr.runtime.wfengine")
+        LoggerFactory.getLogger(Messages.class)
                 .warn("The workflow '{}' ignores an event: {}", run.instanceId(), text);
         journal.notes().addSkippedEvents(place);
         reply(failure(event.getInlayCall().getUpdateId(), new IllegalArgumentException(text)));
@@ -209,7 +209,7 @@ public final class Messages {
             throw parts.stall(cause);
         } else if (failure.equals(branch.thrown)) {
             if (branch.isLate && !journal.isReplaying()) {
-                LoggerFactory.getLogger("dapr.runtime.wfengine")
+                LoggerFactory.getLogger(Messages.class)
                         .warn(
                                 "The workflow '{}' is stopping, so a signal that it has accepted before takes no step",
                                 run.instanceId());

@@ -92,7 +92,7 @@ record OtherWorkflows(WorkflowGeneration run, RunParts parts, Catalog catalog, J
         if (!refusal.isEmpty() && activity.equals(MessageActivities.SIGNAL) && call.owner().isCompensating) {
             // A compensation must succeed if there is nothing to undo.
             if (!parts.journal().isReplaying()) {
-                LoggerFactory.getLogger("dapr.runtime.wfengine")
+                LoggerFactory.getLogger(OtherWorkflows.class)
                         .warn(
                                 "A compensation of the workflow '{}' goes on without its signal: {}",
                                 run.instanceId(),

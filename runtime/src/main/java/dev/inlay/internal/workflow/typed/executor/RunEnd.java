@@ -94,7 +94,7 @@ final class RunEnd {
         }
         unseen.keySet().removeIf(branch -> branch.wasInterrupted && branch.kind == Branch.Kind.ASYNC);
         if (!unseen.isEmpty() && !journal.isReplaying()) {
-            LoggerFactory.getLogger("dapr.runtime.wfengine")
+            LoggerFactory.getLogger(RunEnd.class)
                     .warn(
                             "The workflow '{}' ignores the failure of {} of its tasks, the first being: {} (cure: join the task, or catch the failure in its function)",
                             run.instanceId(),

@@ -40,7 +40,7 @@ public final class Abort {
             counted = Thread.currentThread();
             signals = 0;
         } else if (++signals == MAX_SIGNALS) {
-            LoggerFactory.getLogger("dapr.runtime.wfengine")
+            LoggerFactory.getLogger(Abort.class)
                     .error(
                             "The code of a workflow keeps catching the Error that ends it, so its thread is lost (cure: catch Exception instead of Throwable)",
                             new IllegalStateException("where the code is"));

@@ -47,6 +47,12 @@ public final class MessageHeaders {
         return index < 0 ? null : values[index].get(0);
     }
 
+    /** The first value of a header, or a default if the header is missing. */
+    public String first(String name, String defaultValue) {
+        String value = first(name);
+        return value == null ? defaultValue : value;
+    }
+
     /** All values of a header; empty if it is absent. */
     public List<String> all(String name) {
         int index = indexOf(names, hashes, names.length, name, hash(name));

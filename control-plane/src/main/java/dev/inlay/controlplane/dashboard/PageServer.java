@@ -1,5 +1,7 @@
 package dev.inlay.controlplane.dashboard;
 
+import dev.inlay.dashboard.internal.instance.HttpVerb;
+import dev.inlay.message.MessageHeaders;
 import dev.inlay.controlplane.process.RequestBody;
 import dev.inlay.dashboard.internal.page.PageRequest;
 import dev.inlay.dashboard.internal.page.PageResponse;
@@ -26,9 +28,15 @@ public record PageServer(PageRoutes pages, Access access) {
         // The first visitor need not wait for this.
         Schedulers.boundedElastic().schedule(pages::warmUp);
         routes.route(any -> true, (request, response) -> pages.answer(
-                        new PageRequest(request.method(), request.uri(), request.requestHeaders(), form(request)),
+                        convert(request),
                         access)
                 .flatMap(answer -> send(answer, response)));
+    }
+
+    private static PageRequest convert(HttpServerRequest request) {
+        MessageHeaders.Builder headers = MessageHeaders.builder();
+        request.requestHeaders().forEach(header -> headers.add(header.getKey(), header.getValue()));
+        return new PageRequest(new HttpVerb(request.method().name()), request.uri(), headers.build(), form(request));
     }
 
     /** Empty if the form is too large. */
@@ -41,7 +49,7 @@ public record PageServer(PageRoutes pages, Access access) {
 
     private static Mono<Void> send(PageResponse answer, HttpServerResponse response) {
         response.status(answer.status());
-        answer.headers().forEach(header -> response.addHeader(header.getKey(), header.getValue()));
+        answer.forEachHeader(response::addHeader);
         Flux<String> updates = answer.updates();
         return updates == null
                 ? response.sendString(Mono.just(answer.body()), StandardCharsets.UTF_8)

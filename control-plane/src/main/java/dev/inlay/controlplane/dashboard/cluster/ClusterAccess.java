@@ -7,7 +7,7 @@ import dev.inlay.dashboard.internal.viewer.TokenAccess;
 import dev.inlay.dashboard.internal.viewer.ViewerSecrets;
 import dev.inlay.time.TimeSource;
 import io.fabric8.kubernetes.client.KubernetesClientException;
-import io.netty.handler.codec.http.HttpHeaders;
+import dev.inlay.message.MessageHeaders;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Function;
@@ -57,7 +57,7 @@ final class ClusterAccess implements Access {
     }
 
     @Override
-    public Mono<Visit> visit(HttpHeaders headers, String namespace) {
+    public Mono<Visit> visit(MessageHeaders headers, String namespace) {
         return Mono.fromCallable(() -> {
                     String secret = secret(headers);
                     Session session = secret.isEmpty() ? null : sessions.find(secret);
@@ -79,12 +79,12 @@ final class ClusterAccess implements Access {
     }
 
     /** An Ingress may ask for a password, which is in the same field. */
-    private static boolean hasToken(HttpHeaders headers) {
-        return headers.get("Authorization", "").startsWith(BEARER);
+    private static boolean hasToken(MessageHeaders headers) {
+        return headers.first("Authorization", "").startsWith(BEARER);
     }
 
-    private static String secret(HttpHeaders headers) {
-        String authorization = headers.get("Authorization", "");
+    private static String secret(MessageHeaders headers) {
+        String authorization = headers.first("Authorization", "");
         if (authorization.startsWith(BEARER)) {
             return authorization.substring(BEARER.length()).strip();
         }
@@ -128,7 +128,7 @@ final class ClusterAccess implements Access {
     }
 
     @Override
-    public Mono<Login> login(HttpHeaders headers, Map<String, String> parameters) {
+    public Mono<Login> login(MessageHeaders headers, Map<String, String> parameters) {
         Initiator initiator = Initiator.of(headers);
         if (provider != null && (parameters.containsKey("code") || parameters.containsKey("provider"))) {
             // Without TLS, a page on another port can set the cookie of a login that its author has begun.
@@ -153,7 +153,7 @@ final class ClusterAccess implements Access {
                 : Mono.error(new RefusedException(FORBIDDEN, "Not signed in", "The form is from another site."));
     }
 
-    private Mono<Login> useLink(HttpHeaders headers, Initiator initiator, String secret) {
+    private Mono<Login> useLink(MessageHeaders headers, Initiator initiator, String secret) {
         LoginLinks.Link link = links.find(secret);
         if (link != null && !isWanted(headers, initiator, link.user())) {
             return Mono.error(unconfirmed(link.user(), secret));
@@ -167,7 +167,7 @@ final class ClusterAccess implements Access {
      * A link from a mail client looks like one from a terminal. But that of the command line leads to a forwarded port, and seldom
      * changes the user.
      */
-    private boolean isWanted(HttpHeaders headers, Initiator initiator, String user) {
+    private boolean isWanted(MessageHeaders headers, Initiator initiator, String user) {
         if (initiator != Initiator.USER) {
             return initiator == Initiator.OWN_PAGE || initiator == Initiator.PROGRAM;
         }
@@ -195,7 +195,7 @@ final class ClusterAccess implements Access {
                 new LoginForm(null, user, link));
     }
 
-    private Mono<Login> signInWithCookie(HttpHeaders headers, String token) {
+    private Mono<Login> signInWithCookie(MessageHeaders headers, String token) {
         return Mono.fromCallable(() -> {
                     String secret = ViewerSecrets.create();
                     signIn(token, secret);

@@ -1,6 +1,6 @@
 package dev.inlay.controlplane.dashboard.cluster;
 
-import io.netty.handler.codec.http.HttpHeaders;
+import dev.inlay.message.MessageHeaders;
 
 /** Who has caused a request, by the headers that browsers set and pages cannot change. */
 enum Initiator {
@@ -15,12 +15,12 @@ enum Initiator {
     /** A browser that does not tell: they send Fetch Metadata only with TLS and to localhost. */
     UNKNOWN;
 
-    static Initiator of(HttpHeaders headers) {
+    static Initiator of(MessageHeaders headers) {
         // The prefetch that a page asks for looks like a typed address otherwise.
         if (headers.contains("Sec-Purpose")) {
             return OTHER_PAGE;
         }
-        String site = headers.get("Sec-Fetch-Site");
+        String site = headers.first("Sec-Fetch-Site");
         if (site != null) {
             return switch (site) {
                 case "none" -> USER;
@@ -28,14 +28,14 @@ enum Initiator {
                 default -> OTHER_PAGE;
             };
         }
-        String origin = headers.get("Origin");
-        String own = headers.get("X-Forwarded-Proto", "http") + "://" + headers.get("Host", "");
+        String origin = headers.first("Origin");
+        String own = headers.first("X-Forwarded-Proto", "http") + "://" + headers.first("Host", "");
         if (origin != null) {
             return origin.equalsIgnoreCase(own) ? OWN_PAGE : OTHER_PAGE;
         }
-        if (headers.get("Referer", "").startsWith(own + "/")) {
+        if (headers.first("Referer", "").startsWith(own + "/")) {
             return OWN_PAGE;
         }
-        return headers.contains("Referer") || headers.get("User-Agent", "").startsWith("Mozilla/") ? UNKNOWN : PROGRAM;
+        return headers.contains("Referer") || headers.first("User-Agent", "").startsWith("Mozilla/") ? UNKNOWN : PROGRAM;
     }
 }

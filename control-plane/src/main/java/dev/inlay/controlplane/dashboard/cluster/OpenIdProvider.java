@@ -9,7 +9,7 @@ import dev.inlay.internal.network.oauth.TokenForm;
 import dev.inlay.internal.network.oauth.TokenReply;
 import dev.inlay.time.TimeSource;
 import io.netty.buffer.Unpooled;
-import io.netty.handler.codec.http.HttpHeaders;
+import dev.inlay.message.MessageHeaders;
 import io.netty.handler.codec.http.QueryStringEncoder;
 import java.io.IOException;
 import java.net.URI;
@@ -64,9 +64,9 @@ public final class OpenIdProvider {
      *
      * @param signIn signs in with a token for the cluster
      */
-    Mono<Login> login(HttpHeaders headers, Map<String, String> parameters, Function<String, Mono<Login>> signIn) {
-        String scheme = headers.get("X-Forwarded-Proto", "http");
-        String address = scheme + "://" + headers.get("Host", "") + "/login";
+    Mono<Login> login(MessageHeaders headers, Map<String, String> parameters, Function<String, Mono<Login>> signIn) {
+        String scheme = headers.first("X-Forwarded-Proto", "http");
+        String address = scheme + "://" + headers.first("Host", "") + "/login";
         return configuration()
                 .flatMap(configuration -> parameters.containsKey("code")
                         ? idToken(configuration, address, verifier(headers, parameters), parameters.get("code"))
@@ -83,7 +83,7 @@ public final class OpenIdProvider {
                 .flatMap(body -> Mono.fromCallable(() -> ProviderConfiguration.parse(body)));
     }
 
-    private Login begin(ProviderConfiguration configuration, String address, HttpHeaders headers) throws IOException {
+    private Login begin(ProviderConfiguration configuration, String address, MessageHeaders headers) throws IOException {
         String state = ViewerSecrets.create();
         String verifier = ViewerSecrets.create();
         QueryStringEncoder url = new QueryStringEncoder(configuration.authorizationEndpoint());
@@ -97,7 +97,7 @@ public final class OpenIdProvider {
         return new Login(url.toString(), COOKIE.with(state + '.' + verifier, headers));
     }
 
-    private static String verifier(HttpHeaders headers, Map<String, String> parameters) {
+    private static String verifier(MessageHeaders headers, Map<String, String> parameters) {
         String begun = parameters.getOrDefault("state", "") + '.';
         String cookie = COOKIE.in(headers);
         if (cookie.startsWith(begun)) {

@@ -2,7 +2,7 @@ package dev.inlay.controlplane.dashboard.cluster;
 
 import dev.inlay.dashboard.internal.viewer.Access.RefusedException;
 import dev.inlay.dashboard.internal.viewer.RequestCookies;
-import io.netty.handler.codec.http.HttpHeaders;
+import dev.inlay.message.MessageHeaders;
 import java.util.List;
 
 /**
@@ -16,12 +16,12 @@ record SecretCookie(String name, String attributes) {
     private static final int BAD_REQUEST = 400;
 
     /** Whether the browser has used TLS, so that only this host can have set the cookie. */
-    static boolean isProtected(HttpHeaders headers) {
-        return headers.get("X-Forwarded-Proto", "").equals("https");
+    static boolean isProtected(MessageHeaders headers) {
+        return headers.first("X-Forwarded-Proto", "").equals("https");
     }
 
     /** The value of {@code Set-Cookie} in the response to a request. */
-    String with(String value, HttpHeaders headers) {
+    String with(String value, MessageHeaders headers) {
         return nameFor(headers) + '=' + value + "; Path=/; HttpOnly; SameSite=Lax" + attributes
                 + (isProtected(headers) ? "; Secure" : "");
     }
@@ -31,7 +31,7 @@ record SecretCookie(String name, String attributes) {
      *
      * @throws RefusedException if there are several, since browsers do not tell which one the dashboard has set
      */
-    String in(HttpHeaders headers) {
+    String in(MessageHeaders headers) {
         List<String> found = RequestCookies.valuesOf(nameFor(headers), headers).toList();
         if (found.size() > 1) {
             throw new RefusedException(
@@ -43,7 +43,7 @@ record SecretCookie(String name, String attributes) {
         return found.isEmpty() ? "" : found.get(0);
     }
 
-    private String nameFor(HttpHeaders headers) {
+    private String nameFor(MessageHeaders headers) {
         return (isProtected(headers) ? "__Host-" : "") + name;
     }
 }

@@ -3,7 +3,7 @@ package dev.inlay.controlplane.dashboard.instance;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.inlay.dashboard.internal.instance.RuntimeApi.Answer;
-import io.netty.handler.codec.http.HttpMethod;
+import dev.inlay.dashboard.internal.instance.HttpVerb;
 import java.io.IOException;
 import java.net.URI;
 import java.net.URISyntaxException;
@@ -30,7 +30,7 @@ public final class Actuator {
     private final ObjectMapper json = new ObjectMapper();
 
     /** What is sent to Actuator. */
-    record Request(HttpMethod method, String url, Map<String, String> headers, byte @Nullable [] body) {}
+    record Request(HttpVerb method, String url, Map<String, String> headers, byte @Nullable [] body) {}
 
     /**
      * @param address of Actuator, as {@code https://shop.example.com/actuator}
@@ -71,12 +71,12 @@ public final class Actuator {
         return url;
     }
 
-    Request wrap(HttpMethod method, String path, byte @Nullable [] body) {
+    Request wrap(HttpVerb method, String path, byte @Nullable [] body) {
         Map<String, String> headers = new HashMap<>(Map.of("Accept", "application/json"));
         if (!authorization.isEmpty()) {
             headers.put("Authorization", authorization);
         }
-        if (method.equals(HttpMethod.GET)) {
+        if (method.equals(HttpVerb.GET)) {
             return new Request(
                     method, url + ENDPOINT + "?path=" + URLEncoder.encode(path, StandardCharsets.UTF_8), headers, null);
         }
@@ -86,7 +86,7 @@ public final class Actuator {
                 .put("path", path)
                 .put("body", body == null ? "" : new String(body, StandardCharsets.UTF_8))
                 .toString();
-        return new Request(HttpMethod.POST, url + ENDPOINT, headers, wrapped.getBytes(StandardCharsets.UTF_8));
+        return new Request(HttpVerb.POST, url + ENDPOINT, headers, wrapped.getBytes(StandardCharsets.UTF_8));
     }
 
     /** @throws IllegalStateException if the answer is not the runtime's, with a message for the viewer */
@@ -94,7 +94,7 @@ public final class Actuator {
         JsonNode wrapped = outer.status() == 200 ? read(outer) : json.missingNode();
         if (!wrapped.path("status").isInt()) {
             throw new IllegalStateException(
-                    url + " " + explain(outer.status(), !request.method().equals(HttpMethod.GET)));
+                    url + " " + explain(outer.status(), !request.method().equals(HttpVerb.GET)));
         }
         return new Answer(
                 wrapped.path("status").asInt(),

@@ -1,5 +1,6 @@
 package dev.inlay.controlplane.dashboard.instance;
 
+import io.netty.handler.codec.http.HttpMethod;
 import dev.inlay.dashboard.internal.instance.RuntimeApi.Answer;
 import dev.inlay.dashboard.internal.instance.RuntimeTransport;
 import dev.inlay.internal.network.http.ResponseBodies;
@@ -57,7 +58,7 @@ public final class HttpTransport implements RuntimeTransport {
         byte[] body = request.body();
         Duration timeout = request.timeout();
         return client.headers(all -> request.headers().forEach(all::set))
-                .request(request.method())
+                .request(HttpMethod.valueOf(request.method().name()))
                 .uri(request.path())
                 .send(body == null ? Mono.empty() : Mono.fromSupplier(() -> Unpooled.wrappedBuffer(body)))
                 .response((response, content) -> ResponseBodies.read(content, MAX_ANSWER)

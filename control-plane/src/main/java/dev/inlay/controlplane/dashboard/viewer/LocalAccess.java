@@ -3,7 +3,7 @@ package dev.inlay.controlplane.dashboard.viewer;
 import dev.inlay.dashboard.internal.viewer.Access;
 import dev.inlay.dashboard.internal.viewer.TokenAccess;
 import dev.inlay.dashboard.internal.viewer.Viewer;
-import io.netty.handler.codec.http.HttpHeaders;
+import dev.inlay.message.MessageHeaders;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
 import java.util.Map;
@@ -47,7 +47,7 @@ public final class LocalAccess implements Access {
     }
 
     @Override
-    public Mono<Visit> visit(HttpHeaders headers, String namespace) {
+    public Mono<Visit> visit(MessageHeaders headers, String namespace) {
         return TokenAccess.isForThisMachine(headers)
                 ? token.visit(headers, namespace)
                 : Mono.error(new RefusedException(
@@ -55,7 +55,7 @@ public final class LocalAccess implements Access {
     }
 
     @Override
-    public Mono<Login> login(HttpHeaders headers, Map<String, String> parameters) {
+    public Mono<Login> login(MessageHeaders headers, Map<String, String> parameters) {
         return token.login(headers, parameters)
                 .onErrorComplete(RefusedException.class)
                 .filter(login -> TokenAccess.isForThisMachine(headers))

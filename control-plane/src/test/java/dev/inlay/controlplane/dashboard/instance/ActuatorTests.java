@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException
 import static org.assertj.core.api.Assertions.assertThatIllegalStateException;
 
 import dev.inlay.dashboard.internal.instance.RuntimeApi;
-import io.netty.handler.codec.http.HttpMethod;
+import dev.inlay.dashboard.internal.instance.HttpVerb;
 import java.nio.charset.StandardCharsets;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
@@ -23,7 +23,7 @@ class ActuatorTests {
     @ValueSource(strings = {"", "/", "/inlaydashboard"})
     void aPathStaysOneParameter(String suffix) {
         Actuator.Request request =
-                actuator("https://shop_1/actuator" + suffix, Map.of()).wrap(HttpMethod.GET, "/a%2Fb?c=d&path=e", null);
+                actuator("https://shop_1/actuator" + suffix, Map.of()).wrap(HttpVerb.GET, "/a%2Fb?c=d&path=e", null);
 
         assertThat(request.url())
                 .isEqualTo("https://shop_1/actuator/inlaydashboard?path=%2Fa%252Fb%3Fc%3Dd%26path%3De");
@@ -33,11 +33,11 @@ class ActuatorTests {
     @Test
     void theLoginComesFromTheEnvironment() {
         assertThat(actuator("http://shop", Map.of(Actuator.USERNAME, "a", Actuator.PASSWORD, "b"))
-                        .wrap(HttpMethod.GET, "/", null)
+                        .wrap(HttpVerb.GET, "/", null)
                         .headers())
                 .containsEntry("Authorization", "Basic YTpi");
         assertThat(actuator("http://shop", Map.of(Actuator.TOKEN, "t\n"))
-                        .wrap(HttpMethod.DELETE, "/", null)
+                        .wrap(HttpVerb.DELETE, "/", null)
                         .headers())
                 .containsEntry("Authorization", "Bearer t");
     }
@@ -69,7 +69,7 @@ class ActuatorTests {
     })
     void anAnswerOfTheApplicationIsExplained(String method, int status, String explanation) {
         Actuator actuator = actuator("http://shop/actuator", Map.of());
-        Actuator.Request request = actuator.wrap(HttpMethod.valueOf(method), "/", null);
+        Actuator.Request request = actuator.wrap(new HttpVerb(method), "/", null);
         RuntimeApi.Answer page = new RuntimeApi.Answer(status, "<html>".getBytes(StandardCharsets.UTF_8), null);
 
         assertThatIllegalStateException()

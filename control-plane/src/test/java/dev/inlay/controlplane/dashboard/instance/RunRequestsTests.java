@@ -15,9 +15,8 @@ import dev.inlay.dashboard.internal.page.PageResponse;
 import dev.inlay.dashboard.internal.trace.TraceStore;
 import dev.inlay.dashboard.internal.viewer.Access;
 import dev.inlay.time.TimeSource;
-import io.netty.handler.codec.http.DefaultHttpHeaders;
-import io.netty.handler.codec.http.HttpHeaders;
-import io.netty.handler.codec.http.HttpMethod;
+import dev.inlay.message.MessageHeaders;
+import dev.inlay.dashboard.internal.instance.HttpVerb;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -49,13 +48,13 @@ class RunRequestsTests {
         TimeSource time = TimeSource.system();
         Access access =
                 new LocalAccess(new LocalViewer(new LogStore(1), new LocalManifests(time), control), "secret", 1);
-        HttpHeaders headers = new DefaultHttpHeaders().set("Host", "localhost").set("Authorization", "Bearer secret");
+        MessageHeaders headers = MessageHeaders.builder().set("Host", "localhost").set("Authorization", "Bearer secret").build();
         Mono<Map<String, String>> fields = access.visit(headers, "")
                 .map(visit -> PageRequest.decodeForm(
                         (form + "&token=" + visit.formToken()).getBytes(StandardCharsets.UTF_8)));
         RuntimeApi api = new RuntimeApi(new HttpTransport(LoopResources.create("test"), time, ""));
         return Dashboard.routes(new Fleet(List::of, api, time), api, new TraceStore(1), time)
-                .answer(new PageRequest(HttpMethod.POST, "/control", headers, fields), access)
+                .answer(new PageRequest(HttpVerb.POST, "/control", headers, fields), access)
                 .blockOptional()
                 .orElseThrow();
     }

@@ -4,7 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.inlay.dashboard.internal.instance.RuntimeApi.Answer;
-import io.netty.handler.codec.http.QueryStringDecoder;
+import dev.inlay.internal.message.PercentEncoding;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.Set;
@@ -53,11 +53,11 @@ public final class PayloadMask implements RuntimeTransport {
 
     /** A search in the arguments of tasks would reveal them by its results. Of two equal parameters, a runtime reads the first. */
     private static Request withoutArguments(Request request) {
-        QueryStringDecoder address = new QueryStringDecoder(request.path());
-        if (!address.path().contains("/tasks")) {
+        String[] address = request.path().split("\\?", 2);
+        if (!PercentEncoding.decodePath(address[0], StandardCharsets.UTF_8).contains("/tasks")) {
             return request;
         }
-        String path = address.rawPath() + "?arguments=false&" + address.rawQuery();
+        String path = address[0] + "?arguments=false&" + (address.length == 2 ? address[1] : "");
         return new Request(
                 request.method(), request.address(), path, request.headers(), request.body(), request.timeout());
     }

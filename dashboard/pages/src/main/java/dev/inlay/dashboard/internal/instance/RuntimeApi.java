@@ -2,7 +2,6 @@ package dev.inlay.dashboard.internal.instance;
 
 import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.inlay.dashboard.internal.instance.RuntimeTransport.Request;
-import io.netty.handler.codec.http.HttpMethod;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.net.SocketTimeoutException;
@@ -80,7 +79,7 @@ public final class RuntimeApi {
     /** Fails also if the port is invalid. */
     private Mono<Answer> get(Instance instance, int port, String path) {
         return Mono.defer(() -> exchange(new Request(
-                HttpMethod.GET, new InetSocketAddress(instance.host(), port), path, Map.of(), null, TIMEOUT)));
+                HttpVerb.GET, new InetSocketAddress(instance.host(), port), path, Map.of(), null, TIMEOUT)));
     }
 
     private Mono<Answer> successful(Answer answer) {
@@ -94,7 +93,7 @@ public final class RuntimeApi {
      * @param body null for none
      */
     public Mono<Answer> send(
-            HttpMethod method,
+            HttpVerb method,
             InetSocketAddress address,
             String path,
             Map<String, String> headers,
@@ -104,7 +103,7 @@ public final class RuntimeApi {
 
     /** Sends a request that may take longer than others. */
     public Mono<Answer> send(
-            HttpMethod method,
+            HttpVerb method,
             InetSocketAddress address,
             String path,
             Map<String, String> headers,

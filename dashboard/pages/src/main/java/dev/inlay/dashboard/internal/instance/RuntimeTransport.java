@@ -1,6 +1,5 @@
 package dev.inlay.dashboard.internal.instance;
 
-import io.netty.handler.codec.http.HttpMethod;
 import java.net.InetSocketAddress;
 import java.net.SocketTimeoutException;
 import java.time.Duration;
@@ -13,7 +12,7 @@ public interface RuntimeTransport {
 
     /** @param path the path and the query, encoded */
     record Request(
-            HttpMethod method,
+            HttpVerb method,
             InetSocketAddress address,
             String path,
             Map<String, String> headers,

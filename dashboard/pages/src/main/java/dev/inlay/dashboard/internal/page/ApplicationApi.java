@@ -10,7 +10,7 @@ import dev.inlay.dashboard.internal.instance.InstanceState;
 import dev.inlay.dashboard.internal.instance.RuntimeApi;
 import dev.inlay.dashboard.internal.instance.RuntimeApiException;
 import dev.inlay.dashboard.internal.viewer.Viewer;
-import io.netty.handler.codec.http.HttpMethod;
+import dev.inlay.dashboard.internal.instance.HttpVerb;
 import java.io.IOException;
 import java.net.ConnectException;
 import java.time.Duration;
@@ -78,7 +78,7 @@ record ApplicationApi(Fleet fleet, RuntimeApi api, ObjectMapper json) {
     }
 
     Mono<JsonNode> get(Viewer viewer, String app, String path) {
-        return send(viewer, app, HttpMethod.GET, path, null);
+        return send(viewer, app, HttpVerb.GET, path, null);
     }
 
     /** The elements of an array in a response. */
@@ -88,7 +88,7 @@ record ApplicationApi(Fleet fleet, RuntimeApi api, ObjectMapper json) {
         return elements;
     }
 
-    Mono<JsonNode> send(Viewer viewer, String app, HttpMethod method, String path, byte @Nullable [] body) {
+    Mono<JsonNode> send(Viewer viewer, String app, HttpVerb method, String path, byte @Nullable [] body) {
         List<InstanceState> instances = instances(viewer, app);
         if (instances.isEmpty()) {
             return Mono.error(new Page.NotFoundException("No application '" + app + "' is running here."));
@@ -98,7 +98,7 @@ record ApplicationApi(Fleet fleet, RuntimeApi api, ObjectMapper json) {
             return Mono.error(new IllegalStateException(withoutApi(app)));
         }
         Map<String, String> headers = body == null ? Map.of() : Map.of("Content-Type", "application/json");
-        Duration timeout = method.equals(HttpMethod.GET) ? READ_TIMEOUT : CHANGE_TIMEOUT;
+        Duration timeout = method.equals(HttpVerb.GET) ? READ_TIMEOUT : CHANGE_TIMEOUT;
         return viewer.connect(state.instance(), address -> api.send(method, address, path, headers, body, timeout))
                 // A history has megabytes.
                 .publishOn(Schedulers.boundedElastic())

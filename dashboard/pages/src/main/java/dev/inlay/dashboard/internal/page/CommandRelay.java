@@ -4,7 +4,7 @@ import dev.inlay.dashboard.internal.instance.RuntimeApi;
 import dev.inlay.dashboard.internal.instance.RuntimeTransport;
 import dev.inlay.dashboard.internal.viewer.Access;
 import dev.inlay.internal.error.ErrorMessages;
-import io.netty.handler.codec.http.HttpMethod;
+import dev.inlay.dashboard.internal.instance.HttpVerb;
 import java.net.InetSocketAddress;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
@@ -38,7 +38,7 @@ record CommandRelay(RuntimeApi api) {
     Mono<Object> read(Access.Visit visit, Map<String, String> query) {
         String path = query.get("path");
         if (path != null) {
-            return send(HttpMethod.GET, path, "");
+            return send(HttpVerb.GET, path, "");
         }
         Map<String, String> fields = new HashMap<>(visit.formFields());
         fields.put("token", visit.formToken());
@@ -46,7 +46,7 @@ record CommandRelay(RuntimeApi api) {
     }
 
     Mono<Object> change(PageParameters form) {
-        HttpMethod method = form.raw("method").equals("DELETE") ? HttpMethod.DELETE : HttpMethod.POST;
+        HttpVerb method = form.raw("method").equals("DELETE") ? HttpVerb.DELETE : HttpVerb.POST;
         String path = form.raw("path");
         Mono<Object> answer = send(method, path, form.raw("body"));
         LOG.info(
@@ -57,7 +57,7 @@ record CommandRelay(RuntimeApi api) {
         return answer;
     }
 
-    private Mono<Object> send(HttpMethod method, String path, String body) {
+    private Mono<Object> send(HttpVerb method, String path, String body) {
         if (!ROUTES.matcher(path).matches()) {
             throw new IllegalArgumentException(
                     "The commands have no such route (expected: one for workflows or jobs).");

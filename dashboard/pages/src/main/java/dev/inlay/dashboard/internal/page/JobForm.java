@@ -1,7 +1,7 @@
 package dev.inlay.dashboard.internal.page;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import io.netty.handler.codec.http.HttpMethod;
+import dev.inlay.dashboard.internal.instance.HttpVerb;
 import java.time.Instant;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -128,7 +128,7 @@ record JobForm(ApplicationApi api) {
     }
 
     private Mono<JsonNode> send(JobApi jobs, String action, String subject, String path) {
-        HttpMethod method = action.equals("delete") || action.equals("discard") ? HttpMethod.DELETE : HttpMethod.POST;
+        HttpVerb method = action.equals("delete") || action.equals("discard") ? HttpVerb.DELETE : HttpVerb.POST;
         return api.send(jobs.viewer(), jobs.app(), method, path, null)
                 // The path is encoded, so a name cannot forge a line of the log.
                 .doOnNext(answer -> LOG.info(

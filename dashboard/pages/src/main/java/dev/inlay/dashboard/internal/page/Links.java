@@ -1,6 +1,5 @@
 package dev.inlay.dashboard.internal.page;
 
-import io.netty.handler.codec.http.QueryStringEncoder;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
 
@@ -11,7 +10,7 @@ final class Links {
 
     /** @param parameters names and values in turns */
     static String to(String path, String... parameters) {
-        QueryStringEncoder link = new QueryStringEncoder(path);
+        QueryBuilder link = new QueryBuilder(path);
         for (int i = 0; i < parameters.length; i += 2) {
             link.addParam(parameters[i], parameters[i + 1]);
         }

@@ -2,7 +2,7 @@ package dev.inlay.dashboard.internal.page;
 
 import com.fasterxml.jackson.annotation.JsonIgnoreProperties;
 import com.fasterxml.jackson.databind.JsonNode;
-import io.netty.handler.codec.http.HttpMethod;
+import dev.inlay.dashboard.internal.instance.HttpVerb;
 import java.time.Instant;
 import java.util.List;
 import org.slf4j.Logger;
@@ -67,7 +67,7 @@ record OutboxPage(ApplicationApi api) {
         if (!action.equals("retry") && !action.equals("discard")) {
             return Mono.just(unchanged("The form has no action (expected: retry or discard)."));
         }
-        HttpMethod method = action.equals("retry") ? HttpMethod.POST : HttpMethod.DELETE;
+        HttpVerb method = action.equals("retry") ? HttpVerb.POST : HttpVerb.DELETE;
         String id = Links.segment(form.text("id"));
         return api.send(form.viewer(), form.raw("app"), method, PATH + "/" + id, null)
                 .filter(answer -> answer.path("found").asBoolean())

@@ -2,10 +2,10 @@ package dev.inlay.dashboard.internal.page;
 
 import dev.inlay.dashboard.internal.instance.Instance;
 import dev.inlay.dashboard.internal.viewer.Viewer;
-import io.netty.handler.codec.http.QueryStringDecoder;
+import java.net.URLDecoder;
 import java.nio.charset.StandardCharsets;
 import java.util.HashMap;
-import java.util.List;
+import java.util.regex.Pattern;
 import java.util.Locale;
 import java.util.Map;
 
@@ -16,32 +16,38 @@ import java.util.Map;
 record PageParameters(Viewer viewer, Map<String, String> values) {
 
     private static final int MAX_PARAMETERS = 1024;
+    private static final Pattern SEPARATOR = Pattern.compile("&");
 
     static PageParameters of(Viewer viewer, Map<String, String> placeholders, String uri) {
         Map<String, String> values = ofQuery(uri);
         placeholders.forEach(
-                (name, value) -> values.put(name, QueryStringDecoder.decodeComponent(value.replace("+", "%2B"))));
+                (name, value) -> values.put(name, decodeValue(value.replace("+", "%2B"))));
         return new PageParameters(viewer, values);
     }
 
     /** The parameters of a submitted form. */
     static Map<String, String> ofForm(byte[] body) {
-        String form = new String(body, StandardCharsets.UTF_8);
-        return decode(new QueryStringDecoder(form, StandardCharsets.UTF_8, false));
+        return decode(new String(body, StandardCharsets.UTF_8));
     }
 
     /** The parameters of the query of an address. */
     static Map<String, String> ofQuery(String uri) {
-        // Thymeleaf does not encode a semicolon in a link, so it must not separate parameters.
-        return decode(new QueryStringDecoder(uri, StandardCharsets.UTF_8, true, MAX_PARAMETERS, true));
+        int mark = uri.indexOf('?');
+        return decode(mark < 0 ? "" : uri.substring(mark + 1));
     }
 
-    private static Map<String, String> decode(QueryStringDecoder decoder) {
+    /** @throws IllegalArgumentException if a percent sign has no two digits */
+    private static Map<String, String> decode(String query) {
         Map<String, String> values = new HashMap<>();
-        for (Map.Entry<String, List<String>> parameter : decoder.parameters().entrySet()) {
-            values.put(parameter.getKey(), parameter.getValue().get(0));
-        }
+        SEPARATOR.splitAsStream(query).limit(MAX_PARAMETERS).filter(each -> !each.isEmpty()).forEach(parameter -> {
+            String[] parts = parameter.split("=", 2);
+            values.putIfAbsent(decodeValue(parts[0]), parts.length == 2 ? decodeValue(parts[1]) : "");
+        });
         return values;
+    }
+
+    static String decodeValue(String encoded) {
+        return URLDecoder.decode(encoded, StandardCharsets.UTF_8);
     }
 
     /** The value without surrounding white space; empty if the parameter is missing. */

@@ -1,7 +1,7 @@
 package dev.inlay.dashboard.internal.page;
 
-import io.netty.handler.codec.http.HttpHeaders;
-import io.netty.handler.codec.http.HttpMethod;
+import dev.inlay.message.MessageHeaders;
+import dev.inlay.dashboard.internal.instance.HttpVerb;
 import java.util.Map;
 import reactor.core.publisher.Mono;
 
@@ -11,7 +11,7 @@ import reactor.core.publisher.Mono;
  * @param uri the encoded path and query, from the root of the dashboard on
  * @param form reads the submitted form, with the first value of each field. It is empty or fails if the form exceeds the limit of the server
  */
-public record PageRequest(HttpMethod method, String uri, HttpHeaders headers, Mono<Map<String, String>> form) {
+public record PageRequest(HttpVerb method, String uri, MessageHeaders headers, Mono<Map<String, String>> form) {
 
     /** The fields of a form in the body of a request. */
     public static Map<String, String> decodeForm(byte[] body) {

@@ -1,7 +1,7 @@
 package dev.inlay.dashboard.internal.page;
 
-import io.netty.handler.codec.http.DefaultHttpHeaders;
-import io.netty.handler.codec.http.HttpHeaders;
+import java.util.function.BiConsumer;
+import dev.inlay.message.MessageHeaders;
 import org.jspecify.annotations.Nullable;
 import reactor.core.publisher.Flux;
 
@@ -13,7 +13,7 @@ import reactor.core.publisher.Flux;
  */
 public record PageResponse(
         int status,
-        HttpHeaders headers,
+        MessageHeaders headers,
         String body,
         @Nullable Flux<String> updates) {
 
@@ -25,12 +25,12 @@ public record PageResponse(
                     + " form-action 'self'; base-uri 'none'; frame-ancestors 'none'";
 
     static PageResponse of(int status, String type, String body) {
-        HttpHeaders headers = new DefaultHttpHeaders()
+        MessageHeaders headers = MessageHeaders.builder()
                 .set("Content-Type", type)
                 .set("Content-Security-Policy", CONTENT_SECURITY_POLICY)
                 .set("X-Content-Type-Options", "nosniff")
                 .set("Referrer-Policy", "same-origin")
-                .set("Cache-Control", "no-store");
+                .set("Cache-Control", "no-store").build();
         return new PageResponse(status, headers, body, null);
     }
 
@@ -39,14 +39,19 @@ public record PageResponse(
     }
 
     PageResponse with(String header, String value) {
-        return new PageResponse(status, headers.copy().set(header, value), body, updates);
+        return new PageResponse(status, headers.toBuilder().set(header, value).build(), body, updates);
     }
 
     /** @param cookie the value of {@code Set-Cookie}; null for none */
     PageResponse withCookie(@Nullable String cookie) {
         return cookie == null
                 ? this
-                : new PageResponse(status, headers.copy().add("Set-Cookie", cookie), body, updates);
+                : new PageResponse(status, headers.toBuilder().add("Set-Cookie", cookie).build(), body, updates);
+    }
+
+    /** Passes each name with each of its values. */
+    public void forEachHeader(BiConsumer<String, String> action) {
+        headers.forEach((name, values) -> values.forEach(value -> action.accept(name, value)));
     }
 
     PageResponse followedBy(Flux<String> events) {

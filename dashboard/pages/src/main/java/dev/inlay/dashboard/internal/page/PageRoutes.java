@@ -4,7 +4,7 @@ import dev.inlay.dashboard.internal.viewer.Access;
 import dev.inlay.dashboard.internal.viewer.ViewerSecrets;
 import dev.inlay.internal.error.ErrorMessages;
 import dev.inlay.time.TimeSource;
-import io.netty.handler.codec.http.HttpMethod;
+import dev.inlay.dashboard.internal.instance.HttpVerb;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -106,9 +106,9 @@ public final class PageRoutes {
 
         Mono<PageResponse> route() {
             String path = request.path();
-            if (request.method().equals(HttpMethod.POST)) {
+            if (request.method().equals(HttpVerb.POST)) {
                 return path.equals(LOGIN) ? login(request.form()) : guard(this::post);
-            } else if (!request.method().equals(HttpMethod.GET)) {
+            } else if (!request.method().equals(HttpVerb.GET)) {
                 return guard(this::unknown);
             }
             return switch (path) {
@@ -155,7 +155,7 @@ public final class PageRoutes {
             return request.form()
                     .map(fields -> new PageParameters(visit.viewer(), fields))
                     .filter(form -> ViewerSecrets.areEqual(form.raw("token"), visit.formToken())
-                            && !OTHER_SITES.contains(request.headers().get("Sec-Fetch-Site", "")))
+                            && !OTHER_SITES.contains(request.headers().first("Sec-Fetch-Site", "")))
                     .switchIfEmpty(Mono.error(() -> new Access.RefusedException(
                             FORBIDDEN, "Not changed", "The form is too large, or not from this page. Load it again.")));
         }
@@ -193,7 +193,7 @@ public final class PageRoutes {
                     visit.viewer(),
                     Objects.requireNonNullElse(page.placeholders(request.path()), Map.of()),
                     request.uri());
-            if (request.headers().get("Accept", "").startsWith(PageUpdates.MEDIA_TYPE)) {
+            if (request.headers().first("Accept", "").startsWith(PageUpdates.MEDIA_TYPE)) {
                 Function<Access.Visit, Mono<String>> content =
                         current -> renderer.content(page, parameters.values(), current, root);
                 // A stream checks for each update what the viewer may see now.

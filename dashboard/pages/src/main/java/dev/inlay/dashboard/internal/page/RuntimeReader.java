@@ -5,7 +5,7 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.inlay.dashboard.internal.instance.Instance;
 import dev.inlay.dashboard.internal.instance.RuntimeApi;
 import dev.inlay.dashboard.internal.viewer.Viewer;
-import io.netty.handler.codec.http.HttpMethod;
+import dev.inlay.dashboard.internal.instance.HttpVerb;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.Map;
@@ -20,11 +20,11 @@ record RuntimeReader(RuntimeApi api, ObjectMapper json) {
      * @param path the path and the query, encoded
      */
     Mono<JsonNode> get(Viewer viewer, Instance instance, String path) {
-        return send(HttpMethod.GET, viewer, instance, path);
+        return send(HttpVerb.GET, viewer, instance, path);
     }
 
     /** The answer to a request without a body; see {@link #get}. */
-    Mono<JsonNode> send(HttpMethod method, Viewer viewer, Instance instance, String path) {
+    Mono<JsonNode> send(HttpVerb method, Viewer viewer, Instance instance, String path) {
         return viewer.connect(instance, address -> api.send(method, address, path, Map.of(), null))
                 .map(answer -> {
                     try {

@@ -1,7 +1,6 @@
 package dev.inlay.dashboard.internal.page;
 
 import dev.inlay.dashboard.internal.viewer.RequestCookies;
-import io.netty.handler.codec.http.QueryStringDecoder;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
 import org.jspecify.annotations.Nullable;
@@ -24,7 +23,7 @@ final class SelectedNamespace {
                 ? null
                 : RequestCookies.valuesOf(COOKIE, request.headers())
                         .filter(value -> !value.isEmpty())
-                        .map(QueryStringDecoder::decodeComponent)
+                        .map(PageParameters::decodeValue)
                         .map(remembered -> uri + (uri.contains("?") ? '&' : '?') + PARAMETER + '=' + encode(remembered))
                         .findFirst()
                         .orElse(null);

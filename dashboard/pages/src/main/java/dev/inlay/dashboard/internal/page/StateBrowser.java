@@ -12,8 +12,7 @@ import dev.inlay.dashboard.internal.instance.InstanceMetadata;
 import dev.inlay.dashboard.internal.instance.InstanceState;
 import dev.inlay.dashboard.internal.instance.RuntimeApi;
 import dev.inlay.dashboard.internal.viewer.Viewer;
-import io.netty.handler.codec.http.HttpMethod;
-import io.netty.handler.codec.http.QueryStringEncoder;
+import dev.inlay.dashboard.internal.instance.HttpVerb;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
@@ -178,14 +177,14 @@ final class StateBrowser {
     }
 
     private Mono<KeyList> keys(Selection selected, String prefix) {
-        QueryStringEncoder path = new QueryStringEncoder(selected.path("/v1.0-alpha1", "/keys"));
+        QueryBuilder path = new QueryBuilder(selected.path("/v1.0-alpha1", "/keys"));
         path.addParam("prefix", prefix);
         path.addParam("limit", Integer.toString(MAX_KEYS + 1));
         path.addParam("bounded", "true");
         return selected.viewer()
                 .connect(
                         selected.instance(),
-                        address -> api.send(HttpMethod.GET, address, path.toString(), Map.of(), null, LIST_TIMEOUT))
+                        address -> api.send(HttpVerb.GET, address, path.toString(), Map.of(), null, LIST_TIMEOUT))
                 .map(answer -> {
                     JsonNode list = read(answer.body());
                     List<String> keys = new ArrayList<>();
@@ -205,7 +204,7 @@ final class StateBrowser {
     }
 
     private Mono<Value> value(Selection selected, String key) {
-        return send(selected, HttpMethod.GET, selected.path("/v1.0", "/" + Links.encode(key)), Map.of(), null)
+        return send(selected, HttpVerb.GET, selected.path("/v1.0", "/" + Links.encode(key)), Map.of(), null)
                 .filter(answer -> answer.body().length > 0)
                 .map(answer -> {
                     String etag = answer.etag() == null ? "" : answer.etag();
@@ -259,7 +258,7 @@ final class StateBrowser {
     private Mono<RuntimeApi.Answer> delete(Selection selected, String key, PageParameters form) {
         Map<String, String> condition = form.isSet("etag") ? Map.of("If-Match", form.text("etag")) : Map.of();
         String path = selected.path("/v1.0", "/" + Links.encode(key) + "?concurrency=first-write");
-        return send(selected, HttpMethod.DELETE, path, condition, null);
+        return send(selected, HttpVerb.DELETE, path, condition, null);
     }
 
     private Mono<RuntimeApi.Answer> save(Selection selected, String key, PageParameters form) {
@@ -277,7 +276,7 @@ final class StateBrowser {
             byte[] body = json.writeValueAsBytes(json.createArrayNode().add(item));
             return send(
                     selected,
-                    HttpMethod.POST,
+                    HttpVerb.POST,
                     selected.path("/v1.0", ""),
                     Map.of("Content-Type", "application/json"),
                     body);
@@ -287,7 +286,7 @@ final class StateBrowser {
     }
 
     private Mono<RuntimeApi.Answer> send(
-            Selection selected, HttpMethod method, String path, Map<String, String> headers, byte @Nullable [] body) {
+            Selection selected, HttpVerb method, String path, Map<String, String> headers, byte @Nullable [] body) {
         return selected.viewer()
                 .connect(selected.instance(), address -> api.send(method, address, path, headers, body));
     }

@@ -3,7 +3,7 @@ package dev.inlay.dashboard.internal.page;
 import dev.inlay.dashboard.internal.instance.Fleet;
 import dev.inlay.dashboard.internal.instance.InstanceState;
 import dev.inlay.dashboard.internal.viewer.Viewer;
-import io.netty.handler.codec.http.HttpMethod;
+import dev.inlay.dashboard.internal.instance.HttpVerb;
 import java.util.ArrayList;
 import java.util.List;
 import org.slf4j.Logger;
@@ -111,7 +111,7 @@ final class TopicPage {
                 .next()
                 .switchIfEmpty(Mono.error(() -> new IllegalStateException("'" + app + "' is not running.")))
                 .flatMap(state -> runtimes.send(
-                        isReplay ? HttpMethod.POST : HttpMethod.DELETE,
+                        isReplay ? HttpVerb.POST : HttpVerb.DELETE,
                         form.viewer(),
                         state.instance(),
                         path(form.raw("pubsub"), topic)))

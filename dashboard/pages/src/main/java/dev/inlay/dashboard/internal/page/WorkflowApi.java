@@ -3,7 +3,7 @@ package dev.inlay.dashboard.internal.page;
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.inlay.dashboard.internal.instance.RuntimeApiException;
 import dev.inlay.dashboard.internal.viewer.Viewer;
-import io.netty.handler.codec.http.HttpMethod;
+import dev.inlay.dashboard.internal.instance.HttpVerb;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import reactor.core.publisher.Mono;
@@ -40,7 +40,7 @@ record WorkflowApi(ApplicationApi api) {
     }
 
     Mono<JsonNode> post(Viewer viewer, String app, String path, String body) {
-        return explained(app, api.send(viewer, app, HttpMethod.POST, path, body.getBytes(StandardCharsets.UTF_8)));
+        return explained(app, api.send(viewer, app, HttpVerb.POST, path, body.getBytes(StandardCharsets.UTF_8)));
     }
 
     private static Mono<JsonNode> explained(String app, Mono<JsonNode> call) {

@@ -2,7 +2,6 @@ package dev.inlay.dashboard.internal.page;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.inlay.time.TimeSource;
-import io.netty.handler.codec.http.QueryStringEncoder;
 import java.time.Instant;
 import java.time.LocalDateTime;
 import java.time.ZoneId;
@@ -33,7 +32,7 @@ record WorkflowListPage(WorkflowApi workflows, TimeSource time, ZoneId zone) {
     record Filter(String app, String name, String status, String tags, String from, String until) {
 
         String link(String pageToken) {
-            QueryStringEncoder link = new QueryStringEncoder(PATH);
+            QueryBuilder link = new QueryBuilder(PATH);
             add(link, "app", app);
             add(link, "name", name);
             add(link, "status", status);
@@ -88,7 +87,7 @@ record WorkflowListPage(WorkflowApi workflows, TimeSource time, ZoneId zone) {
     }
 
     private String search(Filter filter, String pageToken) {
-        QueryStringEncoder query = new QueryStringEncoder(WorkflowApi.SEARCH);
+        QueryBuilder query = new QueryBuilder(WorkflowApi.SEARCH);
         add(query, "name", filter.name());
         add(query, "status", filter.status());
         TAG_SEPARATOR.splitAsStream(filter.tags()).forEach(tag -> add(query, "tag", tag.strip()));
@@ -99,7 +98,7 @@ record WorkflowListPage(WorkflowApi workflows, TimeSource time, ZoneId zone) {
         return query.toString();
     }
 
-    private static void add(QueryStringEncoder query, String name, String value) {
+    private static void add(QueryBuilder query, String name, String value) {
         if (!value.isEmpty()) {
             query.addParam(name, value);
         }

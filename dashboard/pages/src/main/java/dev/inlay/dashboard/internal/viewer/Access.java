@@ -1,6 +1,6 @@
 package dev.inlay.dashboard.internal.viewer;
 
-import io.netty.handler.codec.http.HttpHeaders;
+import dev.inlay.message.MessageHeaders;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 import reactor.core.publisher.Mono;
@@ -39,14 +39,14 @@ public interface Access {
      *
      * @param namespace the namespace to show; empty for all
      */
-    Mono<Visit> visit(HttpHeaders headers, String namespace);
+    Mono<Visit> visit(MessageHeaders headers, String namespace);
 
     /**
      * Signs a viewer in. Fails with {@link RefusedException}.
      *
      * @param parameters the query or the submitted form
      */
-    Mono<Login> login(HttpHeaders headers, Map<String, String> parameters);
+    Mono<Login> login(MessageHeaders headers, Map<String, String> parameters);
 
     /** The request was refused. The page says why and what to do. */
     final class RefusedException extends RuntimeException {

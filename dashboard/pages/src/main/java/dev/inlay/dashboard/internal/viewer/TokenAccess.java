@@ -1,6 +1,6 @@
 package dev.inlay.dashboard.internal.viewer;
 
-import io.netty.handler.codec.http.HttpHeaders;
+import dev.inlay.message.MessageHeaders;
 import java.nio.charset.StandardCharsets;
 import java.security.GeneralSecurityException;
 import java.util.HexFormat;
@@ -36,8 +36,8 @@ public final class TokenAccess implements Access {
     }
 
     /** Whether the browser was told to connect to this machine by its own name. */
-    public static boolean isForThisMachine(HttpHeaders headers) {
-        return LOCAL_HOST.matcher(headers.get("Host", "")).matches();
+    public static boolean isForThisMachine(MessageHeaders headers) {
+        return LOCAL_HOST.matcher(headers.first("Host", "")).matches();
     }
 
     private static String derived(String secret, String purpose) {
@@ -51,22 +51,22 @@ public final class TokenAccess implements Access {
     }
 
     @Override
-    public Mono<Visit> visit(HttpHeaders headers, String namespace) {
+    public Mono<Visit> visit(MessageHeaders headers, String namespace) {
         return isAllowed(headers)
                 ? Mono.just(owner)
                 : Mono.error(new RefusedException(UNAUTHORIZED, "Who are you?", advice));
     }
 
     @Override
-    public Mono<Login> login(HttpHeaders headers, Map<String, String> parameters) {
+    public Mono<Login> login(MessageHeaders headers, Map<String, String> parameters) {
         return ViewerSecrets.areEqual(parameters.getOrDefault("t", ""), token)
                 ? Mono.just(new Login("/overview", cookie.name() + "=" + session + "; " + cookie.attributes()))
                 : Mono.error(new RefusedException(UNAUTHORIZED, "This link is not valid", advice));
     }
 
     /** Whether the request has the cookie or the token. */
-    private boolean isAllowed(HttpHeaders headers) {
-        String authorization = headers.get("Authorization", "");
+    private boolean isAllowed(MessageHeaders headers) {
+        String authorization = headers.first("Authorization", "");
         return authorization.startsWith(BEARER)
                 ? ViewerSecrets.areEqual(authorization.substring(BEARER.length()), token)
                 : RequestCookies.valuesOf(cookie.name(), headers).anyMatch(value -> ViewerSecrets.areEqual(value, session));

@@ -2,7 +2,6 @@ package dev.inlay.dashboard.internal.instance;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.netty.handler.codec.http.HttpMethod;
 import java.net.InetSocketAddress;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
@@ -43,7 +42,7 @@ class PayloadMaskTests {
             })
     void onlyWhatDescribesAPayloadRemains(String path, String answer, String expected) {
         RuntimeApi.Answer masked = new RuntimeApi(new PayloadMask(new Answering(answer.replace('\'', '"'))))
-                .send(HttpMethod.GET, new InetSocketAddress(0), path, Map.of(), null)
+                .send(HttpVerb.GET, new InetSocketAddress(0), path, Map.of(), null)
                 .block(Duration.ofSeconds(30));
 
         assertThat(masked.text()).isEqualTo(expected.replace('\'', '"'));

@@ -8,9 +8,8 @@ import dev.inlay.dashboard.internal.viewer.Access;
 import dev.inlay.dashboard.internal.viewer.ApplicationViewer;
 import dev.inlay.dashboard.internal.viewer.TokenAccess;
 import dev.inlay.time.TimeSource;
-import io.netty.handler.codec.http.DefaultHttpHeaders;
-import io.netty.handler.codec.http.HttpHeaders;
-import io.netty.handler.codec.http.HttpMethod;
+import dev.inlay.message.MessageHeaders;
+import dev.inlay.dashboard.internal.instance.HttpVerb;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.HashMap;
@@ -30,19 +29,19 @@ abstract class EmbeddedPages implements RuntimeTransport {
     }
 
     String get(String path) {
-        return answer(HttpMethod.GET, path, Map.of()).body();
+        return answer(HttpVerb.GET, path, Map.of()).body();
     }
 
     PageResponse submit(String path, Map<String, String> fields) {
-        return answer(HttpMethod.POST, path, fields);
+        return answer(HttpVerb.POST, path, fields);
     }
 
-    private PageResponse answer(HttpMethod method, String path, Map<String, String> fields) {
+    private PageResponse answer(HttpVerb method, String path, Map<String, String> fields) {
         RuntimeApi api = new RuntimeApi(this);
         Instance self = new Instance("", "shop", "self", Instant.EPOCH, "127.0.0.1", 0, 0, 0, null);
         Fleet fleet = new Fleet(() -> List.of(self), api, TimeSource.system());
         fleet.refresh().block(LIMIT);
-        HttpHeaders headers = new DefaultHttpHeaders().set("Authorization", "Bearer secret");
+        MessageHeaders headers = MessageHeaders.builder().set("Authorization", "Bearer secret").build();
         Access access = new TokenAccess(
                 new ApplicationViewer("ann", true, false), "secret", new TokenAccess.Cookie("session", ""), "");
         Mono<Map<String, String>> form = access.visit(headers, "").map(visit -> {

@@ -10,9 +10,8 @@ import dev.inlay.dashboard.internal.viewer.Access;
 import dev.inlay.dashboard.internal.viewer.ApplicationViewer;
 import dev.inlay.dashboard.internal.viewer.TokenAccess;
 import dev.inlay.time.TimeSource;
-import io.netty.handler.codec.http.DefaultHttpHeaders;
-import io.netty.handler.codec.http.HttpHeaders;
-import io.netty.handler.codec.http.HttpMethod;
+import dev.inlay.message.MessageHeaders;
+import dev.inlay.dashboard.internal.instance.HttpVerb;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.time.Instant;
@@ -36,7 +35,7 @@ class OutboxPageTests implements RuntimeTransport {
             "POST /outbox/0-1", "{'found':true}",
             "DELETE /outbox/0-2", "{'found':true}");
 
-    private final HttpHeaders headers = new DefaultHttpHeaders().set("Authorization", "Bearer secret");
+    private final MessageHeaders headers = MessageHeaders.builder().set("Authorization", "Bearer secret").build();
     private final Access access = new TokenAccess(
             new ApplicationViewer("ann", true, false), "secret", new TokenAccess.Cookie("session", ""), "");
     private PageRoutes routes;
@@ -64,13 +63,13 @@ class OutboxPageTests implements RuntimeTransport {
     private PageResponse submit(String action, String id) {
         Mono<Map<String, String>> form = access.visit(headers, "")
                 .map(visit -> Map.of("token", visit.formToken(), "app", "shop", "action", action, "id", id));
-        return routes.answer(new PageRequest(HttpMethod.POST, "/outbox", headers, form), access)
+        return routes.answer(new PageRequest(HttpVerb.POST, "/outbox", headers, form), access)
                 .block(LIMIT);
     }
 
     @Test
     void undeliveredMessagesAreListedAsTextAndOnlyADeadLetterCanBeDeliveredAgain() {
-        String page = routes.answer(new PageRequest(HttpMethod.GET, "/outbox", headers, Mono.empty()), access)
+        String page = routes.answer(new PageRequest(HttpVerb.GET, "/outbox", headers, Mono.empty()), access)
                 .block(LIMIT)
                 .body();
 
@@ -84,7 +83,7 @@ class OutboxPageTests implements RuntimeTransport {
     @Test
     void aChangeReturnsToThePageUnlessTheMessageIsGone() {
         assertThat(List.of(submit("retry", "0-1"), submit("discard", "0-2")))
-                .allSatisfy(done -> assertThat(done.headers().get("Location")).isEqualTo("./outbox"));
+                .allSatisfy(done -> assertThat(done.headers().first("Location")).isEqualTo("./outbox"));
         assertThat(submit("retry", "0-3").body()).contains("delivered or removed in the meantime");
     }
 }

@@ -8,9 +8,8 @@ import dev.inlay.dashboard.internal.viewer.Access;
 import dev.inlay.dashboard.internal.viewer.ApplicationViewer;
 import dev.inlay.dashboard.internal.viewer.TokenAccess;
 import dev.inlay.time.TimeSource;
-import io.netty.handler.codec.http.DefaultHttpHeaders;
-import io.netty.handler.codec.http.HttpHeaders;
-import io.netty.handler.codec.http.HttpMethod;
+import dev.inlay.message.MessageHeaders;
+import dev.inlay.dashboard.internal.instance.HttpVerb;
 import java.time.Duration;
 import java.time.ZoneOffset;
 import java.util.List;
@@ -37,10 +36,10 @@ class PageRoutesTests {
                 parameters -> Mono.fromSupplier(
                         () -> Map.of("title", "slow", "text", "holds up: " + Schedulers.isInNonBlockingThread())));
         Templates templates = new Templates(json, new Texts(ZoneOffset.UTC, TimeSource.system()), anyone -> Set.of());
-        HttpHeaders headers =
-                new DefaultHttpHeaders().set("Authorization", "Bearer secret").set("Accept", accept);
+        MessageHeaders headers =
+                MessageHeaders.builder().set("Authorization", "Bearer secret").set("Accept", accept).build();
         return new PageRoutes(List.of(page), List.of(), new PageRenderer(templates, json), null, TimeSource.system())
-                .answer(new PageRequest(HttpMethod.GET, "/slow", headers, Mono.empty()), access)
+                .answer(new PageRequest(HttpVerb.GET, "/slow", headers, Mono.empty()), access)
                 .subscribeOn(Schedulers.parallel())
                 .block(LIMIT);
     }

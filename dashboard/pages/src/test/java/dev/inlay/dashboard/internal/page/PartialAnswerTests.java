@@ -172,7 +172,7 @@ class PartialAnswerTests extends EmbeddedPages {
     }
 
     private String pageAfter(String path, Map<String, String> form) {
-        return submit(path, form).headers().get("Location").substring(1);
+        return submit(path, form).headers().first("Location").substring(1);
     }
 
     @Test

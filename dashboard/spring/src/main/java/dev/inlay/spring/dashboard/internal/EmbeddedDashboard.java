@@ -13,7 +13,7 @@ import dev.inlay.dashboard.internal.page.WorkLevels;
 import dev.inlay.dashboard.internal.viewer.Access;
 import dev.inlay.spring.internal.dashboard.DashboardProperties;
 import dev.inlay.time.TimeSource;
-import io.netty.handler.codec.http.HttpHeaders;
+import dev.inlay.message.MessageHeaders;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -110,12 +110,12 @@ final class EmbeddedDashboard {
     private record RefreshingAccess(Access access, Mono<Void> refresh) implements Access {
 
         @Override
-        public Mono<Visit> visit(HttpHeaders headers, String namespace) {
+        public Mono<Visit> visit(MessageHeaders headers, String namespace) {
             return access.visit(headers, namespace).delayUntil(visit -> refresh);
         }
 
         @Override
-        public Mono<Login> login(HttpHeaders headers, Map<String, String> parameters) {
+        public Mono<Login> login(MessageHeaders headers, Map<String, String> parameters) {
             return access.login(headers, parameters);
         }
     }

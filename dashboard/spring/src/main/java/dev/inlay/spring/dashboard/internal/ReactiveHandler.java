@@ -2,9 +2,8 @@ package dev.inlay.spring.dashboard.internal;
 
 import dev.inlay.dashboard.internal.page.PageRequest;
 import dev.inlay.dashboard.internal.page.PageResponse;
-import io.netty.handler.codec.http.DefaultHttpHeaders;
-import io.netty.handler.codec.http.HttpHeaders;
-import io.netty.handler.codec.http.HttpMethod;
+import dev.inlay.message.MessageHeaders;
+import dev.inlay.dashboard.internal.instance.HttpVerb;
 import java.net.InetSocketAddress;
 import java.nio.charset.StandardCharsets;
 import java.security.Principal;
@@ -56,14 +55,14 @@ record ReactiveHandler(EmbeddedDashboard dashboard, DashboardAuthorization autho
 
     private PageRequest convert(ServerWebExchange exchange) {
         ServerHttpRequest request = exchange.getRequest();
-        HttpHeaders headers = new DefaultHttpHeaders();
-        request.getHeaders().forEach((name, values) -> headers.add(name, values));
+        MessageHeaders.Builder headers = MessageHeaders.builder();
+        request.getHeaders().forEach((name, values) -> values.forEach(value -> headers.add(name, value)));
         return new PageRequest(
-                HttpMethod.valueOf(request.getMethod().name()),
+                new HttpVerb(request.getMethod().name()),
                 dashboard.uriOf(
                         request.getPath().pathWithinApplication(),
                         request.getURI().getRawQuery()),
-                headers,
+                headers.build(),
                 exchange.getFormData()
                         .map(ReactiveHandler::firstValues)
                         .onErrorComplete(DataBufferLimitException.class));
@@ -78,7 +77,7 @@ record ReactiveHandler(EmbeddedDashboard dashboard, DashboardAuthorization autho
 
     private static Mono<Void> send(PageResponse answer, ServerHttpResponse response) {
         response.setStatusCode(HttpStatusCode.valueOf(answer.status()));
-        answer.headers().forEach(header -> response.getHeaders().add(header.getKey(), header.getValue()));
+        answer.forEachHeader(response.getHeaders()::add);
         return response.writeWith(
                 Mono.just(response.bufferFactory().wrap(answer.body().getBytes(StandardCharsets.UTF_8))));
     }

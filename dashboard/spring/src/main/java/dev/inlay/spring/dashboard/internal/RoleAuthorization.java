@@ -5,7 +5,7 @@ import dev.inlay.dashboard.internal.viewer.ApplicationViewer;
 import dev.inlay.dashboard.internal.viewer.RequestCookies;
 import dev.inlay.dashboard.internal.viewer.ViewerSecrets;
 import dev.inlay.spring.internal.dashboard.DashboardProperties;
-import io.netty.handler.codec.http.HttpHeaders;
+import dev.inlay.message.MessageHeaders;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -95,7 +95,7 @@ final class RoleAuthorization implements DashboardAuthorization {
 
     /** Many applications turn Spring Security's CSRF protection off. So a form must also repeat a cookie, which any instance can check. */
     private static Access.Visit visit(
-            ApplicationViewer viewer, Map<String, String> csrfFields, Caller caller, HttpHeaders headers) {
+            ApplicationViewer viewer, Map<String, String> csrfFields, Caller caller, MessageHeaders headers) {
         Optional<String> known = RequestCookies.valuesOf(FORM_COOKIE, headers)
                 .filter(FORM_TOKEN.asMatchPredicate())
                 .findFirst();
@@ -120,15 +120,15 @@ final class RoleAuthorization implements DashboardAuthorization {
     }
 
     /** The application has its own login, so the dashboard's only leads to the first page. */
-    private record Authenticated(Function<HttpHeaders, Mono<Visit>> visitor) implements Access {
+    private record Authenticated(Function<MessageHeaders, Mono<Visit>> visitor) implements Access {
 
         @Override
-        public Mono<Visit> visit(HttpHeaders headers, String namespace) {
+        public Mono<Visit> visit(MessageHeaders headers, String namespace) {
             return visitor.apply(headers);
         }
 
         @Override
-        public Mono<Login> login(HttpHeaders headers, Map<String, String> parameters) {
+        public Mono<Login> login(MessageHeaders headers, Map<String, String> parameters) {
             return Mono.just(new Login("/overview", null));
         }
     }

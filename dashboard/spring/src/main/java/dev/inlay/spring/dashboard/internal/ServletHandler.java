@@ -1,12 +1,12 @@
 package dev.inlay.spring.dashboard.internal;
 
+import org.jspecify.annotations.Nullable;
+import java.net.InetAddress;
 import dev.inlay.dashboard.internal.page.PageRequest;
 import dev.inlay.dashboard.internal.page.PageResponse;
 import dev.inlay.dashboard.internal.viewer.Access;
-import io.netty.handler.codec.http.DefaultHttpHeaders;
-import io.netty.handler.codec.http.HttpHeaders;
-import io.netty.handler.codec.http.HttpMethod;
-import io.netty.util.NetUtil;
+import dev.inlay.message.MessageHeaders;
+import dev.inlay.dashboard.internal.instance.HttpVerb;
 import jakarta.servlet.http.HttpServletRequest;
 import jakarta.servlet.http.HttpServletResponse;
 import java.io.IOException;
@@ -33,7 +33,7 @@ record ServletHandler(EmbeddedDashboard dashboard, DashboardAuthorization author
                 dashboard.answer(convert(request), access).block());
         byte[] body = answer.body().getBytes(StandardCharsets.UTF_8);
         response.setStatus(answer.status());
-        answer.headers().forEach(header -> response.addHeader(header.getKey(), header.getValue()));
+        answer.forEachHeader(response::addHeader);
         response.setContentLength(body.length);
         response.getOutputStream().write(body);
     }
@@ -47,14 +47,23 @@ record ServletHandler(EmbeddedDashboard dashboard, DashboardAuthorization author
                 user,
                 request.getAttribute(CSRF_TOKEN),
                 user != null,
-                NetUtil.createInetAddressFromIpAddressString(request.getRemoteAddr()),
+                addressOf(request),
                 request.isSecure());
     }
 
+    /** Null if a filter has replaced the address by a name. */
+    private static @Nullable InetAddress addressOf(HttpServletRequest request) {
+        try {
+            return InetAddress.ofLiteral(request.getRemoteAddr());
+        } catch (IllegalArgumentException noLiteral) {
+            return null;
+        }
+    }
+
     private PageRequest convert(HttpServletRequest request) throws IOException {
-        HttpHeaders headers = new DefaultHttpHeaders();
+        MessageHeaders.Builder headers = MessageHeaders.builder();
         for (String name : Collections.list(request.getHeaderNames())) {
-            headers.add(name, Collections.list(request.getHeaders(name)));
+            Collections.list(request.getHeaders(name)).forEach(value -> headers.add(name, value));
         }
         // A filter may have read the body. The container limits its size.
         Map<String, String> form = new HashMap<>();
@@ -63,11 +72,11 @@ record ServletHandler(EmbeddedDashboard dashboard, DashboardAuthorization author
             request.getParameterMap().forEach((name, values) -> form.put(name, values[0]));
         }
         return new PageRequest(
-                HttpMethod.valueOf(request.getMethod()),
+                new HttpVerb(request.getMethod()),
                 dashboard.uriOf(
                         ServletRequestPathUtils.parseAndCache(request).pathWithinApplication(),
                         request.getQueryString()),
-                headers,
+                headers.build(),
                 Mono.just(form));
     }
 }

@@ -5,7 +5,7 @@ import dev.inlay.dashboard.internal.viewer.ApplicationViewer;
 import dev.inlay.dashboard.internal.viewer.TokenAccess;
 import dev.inlay.dashboard.internal.viewer.ViewerSecrets;
 import dev.inlay.spring.internal.dashboard.DashboardProperties;
-import io.netty.handler.codec.http.HttpHeaders;
+import dev.inlay.message.MessageHeaders;
 import java.net.InetAddress;
 import java.util.Map;
 import java.util.Objects;
@@ -82,16 +82,16 @@ final class TokenAuthorization implements DashboardAuthorization {
     private record LocalOnly(Access access, boolean isFromLoopback) implements Access {
 
         @Override
-        public Mono<Visit> visit(HttpHeaders headers, String namespace) {
+        public Mono<Visit> visit(MessageHeaders headers, String namespace) {
             return ifLocal(headers, access.visit(headers, namespace));
         }
 
         @Override
-        public Mono<Login> login(HttpHeaders headers, Map<String, String> parameters) {
+        public Mono<Login> login(MessageHeaders headers, Map<String, String> parameters) {
             return ifLocal(headers, access.login(headers, parameters));
         }
 
-        private <T> Mono<T> ifLocal(HttpHeaders headers, Mono<T> result) {
+        private <T> Mono<T> ifLocal(MessageHeaders headers, Mono<T> result) {
             // Behind a proxy on this machine, every request comes from the loopback address.
             boolean isProxied = headers.contains("Forwarded") || headers.contains("X-Forwarded-For");
             return isFromLoopback && !isProxied && TokenAccess.isForThisMachine(headers)

@@ -1,5 +1,10 @@
 package dev.inlay.internal.identity;
 
+import java.io.IOException;
+import javax.crypto.EncryptedPrivateKeyInfo;
+import javax.crypto.spec.PBEKeySpec;
+import javax.crypto.SecretKeyFactory;
+import javax.crypto.SecretKey;
 import java.io.ByteArrayInputStream;
 import java.nio.charset.StandardCharsets;
 import java.security.GeneralSecurityException;
@@ -107,6 +112,29 @@ public final class Pem {
             throw new IllegalArgumentException("there is no private key in PEM form, or it is encrypted");
         }
         return ofPkcs8(key);
+    }
+
+    /**
+     * As {@link #privateKey(String)}, but the key may also be encrypted as in PKCS #8.
+     *
+     * @throws IllegalArgumentException also if the password is missing or wrong
+     */
+    public static PrivateKey privateKey(String pem, String password) {
+        for (Block block : blocks(pem)) {
+            if (block.type().equals("ENCRYPTED PRIVATE KEY")) {
+                try {
+                    SecretKey secret =
+                            SecretKeyFactory.getInstance("PBE").generateSecret(new PBEKeySpec(password.toCharArray()));
+                    return ofPkcs8(new EncryptedPrivateKeyInfo(block.decode())
+                            .getKeySpec(secret)
+                            .getEncoded());
+                } catch (GeneralSecurityException | IOException e) {
+                    throw new IllegalArgumentException(
+                            "the private key cannot be decrypted (expected: its password)", e);
+                }
+            }
+        }
+        return privateKey(pem);
     }
 
     /** The key of a block in PKCS #8 format (RFC 5208); null if it contains none. */

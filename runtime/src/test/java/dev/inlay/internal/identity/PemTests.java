@@ -87,4 +87,20 @@ class PemTests {
                 .isThrownBy(() -> Pem.certificates(text))
                 .withMessageStartingWith("certificate 1 of the PEM text cannot be read: ");
     }
+
+    @Test
+    void decryptsAKeyThatOpenSslHasEncrypted() {
+        String pem = """
+                -----BEGIN ENCRYPTED PRIVATE KEY-----
+                MIHsMFcGCSqGSIb3DQEFDTBKMCkGCSqGSIb3DQEFDDAcBAhA1bNkPKKDcgICCAAw
+                DAYIKoZIhvcNAgkFADAdBglghkgBZQMEASoEEPNozZjgk/+vOOksB+B9M+IEgZDf
+                Bk7v+rfyRMsPGRZY7Ue0IzyXzb/j9oHf97pptPXD3cquRi66zEUq4iTMdnRHa5zJ
+                /9EZDzxNCB0CJgeUBQd2SQjX+2hXnaTlr1tht2RCHKDGB8kBluwixmiWA/lWtUQn
+                LeheHQBX6q6Sv0sVENDttTBxW/+uA9UBIa+M7Pr1lnILFpOcTtd+BpcSPbCllgc=
+                -----END ENCRYPTED PRIVATE KEY-----
+                """;
+
+        assertThat(Pem.privateKey(pem, "open-sesame").getAlgorithm()).isEqualTo("EC");
+        assertThatIllegalArgumentException().isThrownBy(() -> Pem.privateKey(pem, "")).withMessageContaining("password");
+    }
 }

@@ -9,7 +9,7 @@ import com.hivemq.client.mqtt.mqtt3.Mqtt3ClientBuilder;
 import com.hivemq.client.mqtt.mqtt3.message.auth.Mqtt3SimpleAuth;
 import dev.inlay.component.ComponentMetadata;
 import dev.inlay.component.InvalidComponentException;
-import dev.inlay.internal.network.identity.PemManagers;
+import dev.inlay.internal.identity.PemManagers;
 import dev.inlay.internal.time.DetachedThreads;
 import io.reactivex.schedulers.Schedulers;
 import java.io.IOException;

@@ -7,7 +7,7 @@ import com.rabbitmq.client.impl.DefaultExceptionHandler;
 import dev.inlay.component.ComponentMetadata;
 import dev.inlay.component.InvalidComponentException;
 import dev.inlay.component.MetadataField;
-import dev.inlay.internal.network.identity.PemManagers;
+import dev.inlay.internal.identity.PemManagers;
 import dev.inlay.internal.time.DetachedThreads;
 import java.io.IOException;
 import java.net.URI;

@@ -3,7 +3,7 @@ package dev.inlay.component.smtp;
 import dev.inlay.component.ComponentContext;
 import dev.inlay.component.ComponentMetadata;
 import dev.inlay.component.InvalidComponentException;
-import dev.inlay.internal.network.identity.PemManagers;
+import dev.inlay.internal.identity.PemManagers;
 import jakarta.mail.AuthenticationFailedException;
 import jakarta.mail.MessagingException;
 import jakarta.mail.Session;

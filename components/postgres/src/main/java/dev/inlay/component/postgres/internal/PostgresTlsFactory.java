@@ -1,18 +1,19 @@
 package dev.inlay.component.postgres.internal;
 
+import dev.inlay.internal.identity.PemManagers;
+import org.postgresql.ssl.NonValidatingFactory;
+import org.jspecify.annotations.Nullable;
+import java.security.PrivateKey;
+import javax.net.ssl.TrustManager;
+import javax.net.ssl.KeyManager;
+import javax.net.ssl.SSLContext;
 import dev.inlay.internal.error.ErrorMessages;
 import dev.inlay.internal.file.TextFiles;
 import dev.inlay.internal.identity.Pem;
-import io.netty.handler.ssl.JdkSslContext;
-import io.netty.handler.ssl.SslContextBuilder;
-import io.netty.handler.ssl.SslProvider;
-import io.netty.handler.ssl.util.InsecureTrustManagerFactory;
-import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.net.InetAddress;
 import java.net.Socket;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
@@ -48,9 +49,9 @@ public final class PostgresTlsFactory extends SSLSocketFactory {
     private final Properties properties;
     private final SSLSocketFactory factory;
 
-    public PostgresTlsFactory(Properties properties) throws IOException {
+    public PostgresTlsFactory(Properties properties) {
         this.properties = properties;
-        this.factory = ((JdkSslContext) builder(properties).build()).context().getSocketFactory();
+        this.factory = context(properties).getSocketFactory();
     }
 
     /**
@@ -70,7 +71,7 @@ public final class PostgresTlsFactory extends SSLSocketFactory {
             return false;
         }
         if (properties.containsKey("sslkey") || hasRootFile(properties)) {
-            builder(properties);
+            context(properties);
         }
         return true;
     }
@@ -79,27 +80,33 @@ public final class PostgresTlsFactory extends SSLSocketFactory {
         return !properties.getProperty("sslrootcert", "system").equals("system");
     }
 
-    private static SslContextBuilder builder(Properties properties) {
-        SslContextBuilder builder = SslContextBuilder.forClient().sslProvider(SslProvider.JDK);
-        if (hasRootFile(properties)) {
-            builder.trustManager(certificates(properties, "sslrootcert"));
+    private static SSLContext context(Properties properties) {
+        try {
+            SSLContext context = SSLContext.getInstance("TLS");
+            context.init(keys(properties), trust(properties), null);
+            return context;
+        } catch (GeneralSecurityException | IOException e) {
+            throw new IllegalArgumentException("the certificates cannot be used: " + ErrorMessages.of(e), e);
         }
+    }
+
+    private static KeyManager @Nullable [] keys(Properties properties) throws GeneralSecurityException, IOException {
+        if (!properties.containsKey("sslcert") || !properties.containsKey("sslkey")) {
+            return null;
+        }
+        PrivateKey key = Pem.privateKey(text(properties, "sslkey"), properties.getProperty("sslpassword", ""));
+        return PemManagers.keys(certificates(properties, "sslcert"), key).getKeyManagers();
+    }
+
+    /** Null for the certificates of the JVM. */
+    private static TrustManager @Nullable [] trust(Properties properties) throws GeneralSecurityException, IOException {
+        List<X509Certificate> roots = hasRootFile(properties) ? certificates(properties, "sslrootcert") : null;
         if (!properties.getProperty("sslmode", "verify-full").startsWith("verify")) {
-            builder.trustManager(InsecureTrustManagerFactory.INSTANCE);
+            return new TrustManager[] {new NonValidatingFactory.NonValidatingTM()};
         } else if (!properties.containsKey("sslrootcert") && Files.isReadable(defaultRootFile())) {
-            builder.trustManager(defaultRoots());
+            roots = defaultRoots();
         }
-        if (properties.containsKey("sslcert") && properties.containsKey("sslkey")) {
-            String key = text(properties, "sslkey");
-            // Netty decrypts keys, but reads only PKCS#8.
-            if (key.contains("BEGIN RSA PRIVATE KEY") || key.contains("BEGIN EC PRIVATE KEY")) {
-                builder.keyManager(Pem.privateKey(key), certificates(properties, "sslcert"));
-            } else {
-                builder.keyManager(
-                        stream(text(properties, "sslcert")), stream(key), properties.getProperty("sslpassword"));
-            }
-        }
-        return builder;
+        return roots == null ? null : PemManagers.trustOnly(roots).getTrustManagers();
     }
 
     /** Where libpq and the JDBC driver look. */
@@ -131,10 +138,6 @@ public final class PostgresTlsFactory extends SSLSocketFactory {
             throw new IllegalArgumentException(parameter + " has no certificate (expected: a PEM file)");
         }
         return certificates;
-    }
-
-    private static InputStream stream(String text) {
-        return new ByteArrayInputStream(text.getBytes(StandardCharsets.UTF_8));
     }
 
     /** From the file system, or else from the class path. */

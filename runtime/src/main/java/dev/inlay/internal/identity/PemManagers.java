@@ -1,6 +1,7 @@
-package dev.inlay.internal.network.identity;
+package dev.inlay.internal.identity;
 
-import dev.inlay.internal.identity.Pem;
+import java.security.PrivateKey;
+import java.util.List;
 import java.io.IOException;
 import java.security.GeneralSecurityException;
 import java.security.KeyStore;
@@ -18,12 +19,13 @@ public final class PemManagers {
     private PemManagers() {}
 
     public static KeyManagerFactory keys(String certificates, String key) throws GeneralSecurityException, IOException {
+        return keys(Pem.certificates(certificates), Pem.privateKey(key));
+    }
+
+    public static KeyManagerFactory keys(List<X509Certificate> chain, PrivateKey key)
+            throws GeneralSecurityException, IOException {
         KeyStore store = emptyStore();
-        store.setKeyEntry(
-                "client",
-                Pem.privateKey(key),
-                NO_PASSWORD,
-                Pem.certificates(certificates).toArray(Certificate[]::new));
+        store.setKeyEntry("client", key, NO_PASSWORD, chain.toArray(Certificate[]::new));
         KeyManagerFactory managers = KeyManagerFactory.getInstance(KeyManagerFactory.getDefaultAlgorithm());
         managers.init(store, NO_PASSWORD);
         return managers;
@@ -31,16 +33,22 @@ public final class PemManagers {
 
     /** @param authorities null for those of the JVM */
     public static TrustManagerFactory trust(@Nullable String authorities) throws GeneralSecurityException, IOException {
-        KeyStore store = null;
-        if (authorities != null) {
-            store = emptyStore();
-            for (X509Certificate authority : Pem.certificates(authorities)) {
-                store.setCertificateEntry("authority-" + store.size(), authority);
-            }
-            if (store.size() == 0) {
-                throw new IllegalArgumentException("the text has no certificate");
-            }
+        return authorities == null ? trustOf(null) : trustOnly(Pem.certificates(authorities));
+    }
+
+    public static TrustManagerFactory trustOnly(List<X509Certificate> authorities)
+            throws GeneralSecurityException, IOException {
+        if (authorities.isEmpty()) {
+            throw new IllegalArgumentException("the text has no certificate");
         }
+        KeyStore store = emptyStore();
+        for (X509Certificate authority : authorities) {
+            store.setCertificateEntry("authority-" + store.size(), authority);
+        }
+        return trustOf(store);
+    }
+
+    private static TrustManagerFactory trustOf(@Nullable KeyStore store) throws GeneralSecurityException {
         TrustManagerFactory managers = TrustManagerFactory.getInstance(TrustManagerFactory.getDefaultAlgorithm());
         managers.init(store);
         return managers;

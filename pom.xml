@@ -19,6 +19,7 @@
   <modules>
     <module>protocol</module>
     <module>runtime</module>
+    <module>network</module>
     <module>testkit</module>
     <module>process-support</module>
     <module>dashboard/pages</module>
@@ -325,12 +326,22 @@
       </dependency>
       <dependency>
         <groupId>dev.inlay</groupId>
+        <artifactId>inlay-network</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>dev.inlay</groupId>
         <artifactId>inlay-testkit</artifactId>
         <version>${project.version}</version>
       </dependency>
       <dependency>
         <groupId>dev.inlay</groupId>
         <artifactId>inlay-component-local</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>dev.inlay</groupId>
+        <artifactId>inlay-component-http</artifactId>
         <version>${project.version}</version>
       </dependency>
       <dependency>

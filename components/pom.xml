@@ -18,6 +18,7 @@
     <module>sqlite-driver</module>
     <module>sqlite</module>
     <module>local</module>
+    <module>http</module>
     <module>mdns</module>
     <module>kubernetes</module>
     <module>pluggable</module>

@@ -13,6 +13,8 @@
 
   <properties>
     <api.protocols>${project.build.directory}/api-protocols</api.protocols>
+    <!-- The version that grpc-protobuf brings. -->
+    <common-protos.version>2.63.2</common-protos.version>
   </properties>
 
   <!-- The POM of a library decides what Spring Boot 3.5 gets: decision 0002. -->
@@ -42,13 +44,21 @@
       <artifactId>dapr-sdk-autogen</artifactId>
       <scope>provided</scope>
     </dependency>
+    <!-- For the stubs, which only inlay-network uses. -->
     <dependency>
       <groupId>io.grpc</groupId>
       <artifactId>grpc-protobuf</artifactId>
+      <optional>true</optional>
     </dependency>
     <dependency>
       <groupId>io.grpc</groupId>
       <artifactId>grpc-stub</artifactId>
+      <optional>true</optional>
+    </dependency>
+    <dependency>
+      <groupId>com.google.api.grpc</groupId>
+      <artifactId>proto-google-common-protos</artifactId>
+      <version>${common-protos.version}</version>
     </dependency>
     <dependency>
       <groupId>com.google.protobuf</groupId>
@@ -107,10 +117,10 @@
                   <version>${oldest-protobuf.version}</version>
                 </importDependency>
                 <importDependency>
-                  <!-- For google/rpc/status.proto, in the version that grpc-protobuf brings. -->
+                  <!-- For google/rpc/status.proto. -->
                   <groupId>com.google.api.grpc</groupId>
                   <artifactId>proto-google-common-protos</artifactId>
-                  <version>2.63.2</version>
+                  <version>${common-protos.version}</version>
                 </importDependency>
               </importDependencies>
             </configuration>

@@ -22,7 +22,7 @@
   <dependencies>
     <dependency>
       <groupId>dev.inlay</groupId>
-      <artifactId>inlay-runtime</artifactId>
+      <artifactId>inlay-network</artifactId>
     </dependency>
     <dependency>
       <groupId>dev.inlay</groupId>
@@ -31,6 +31,10 @@
     <dependency>
       <groupId>dev.inlay</groupId>
       <artifactId>inlay-component-local</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>dev.inlay</groupId>
+      <artifactId>inlay-component-http</artifactId>
     </dependency>
     <dependency>
       <groupId>dev.inlay</groupId>

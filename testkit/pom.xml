@@ -19,7 +19,7 @@
   <dependencies>
     <dependency>
       <groupId>dev.inlay</groupId>
-      <artifactId>inlay-runtime</artifactId>
+      <artifactId>inlay-network</artifactId>
     </dependency>
     <dependency>
       <groupId>io.projectreactor</groupId>

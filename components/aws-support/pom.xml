@@ -14,7 +14,7 @@
   <dependencies>
     <dependency>
       <groupId>dev.inlay</groupId>
-      <artifactId>inlay-runtime</artifactId>
+      <artifactId>inlay-network</artifactId>
     </dependency>
     <!-- The SDK loads these four by name, for roles, single sign-on and "aws login". -->
     <dependency>

@@ -14,7 +14,7 @@
   <dependencies>
     <dependency>
       <groupId>dev.inlay</groupId>
-      <artifactId>inlay-runtime</artifactId>
+      <artifactId>inlay-network</artifactId>
     </dependency>
     <dependency>
       <groupId>org.apache.kafka</groupId>

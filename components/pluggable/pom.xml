@@ -34,7 +34,7 @@
   <dependencies>
     <dependency>
       <groupId>dev.inlay</groupId>
-      <artifactId>inlay-runtime</artifactId>
+      <artifactId>inlay-network</artifactId>
     </dependency>
   </dependencies>
 

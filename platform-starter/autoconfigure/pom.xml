@@ -35,21 +35,6 @@
       <groupId>dev.inlay</groupId>
       <artifactId>inlay-component-sqlite</artifactId>
     </dependency>
-    <!-- Without its client, which applications with Redis have. -->
-    <dependency>
-      <groupId>dev.inlay</groupId>
-      <artifactId>inlay-component-redis</artifactId>
-      <exclusions>
-        <exclusion>
-          <groupId>io.lettuce</groupId>
-          <artifactId>lettuce-core</artifactId>
-        </exclusion>
-      </exclusions>
-    </dependency>
-    <dependency>
-      <groupId>dev.inlay</groupId>
-      <artifactId>inlay-component-kubernetes</artifactId>
-    </dependency>
     <!--
       All other dependencies are optional. Spring Boot configures applications depending on the class path, so a library that
       comes with a starter could change them.
@@ -57,6 +42,16 @@
     <dependency>
       <groupId>dev.inlay</groupId>
       <artifactId>inlay-component-mdns</artifactId>
+      <optional>true</optional>
+    </dependency>
+    <dependency>
+      <groupId>dev.inlay</groupId>
+      <artifactId>inlay-network</artifactId>
+      <optional>true</optional>
+    </dependency>
+    <dependency>
+      <groupId>dev.inlay</groupId>
+      <artifactId>inlay-component-redis</artifactId>
       <optional>true</optional>
     </dependency>
     <dependency>

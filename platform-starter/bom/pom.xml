@@ -62,6 +62,11 @@
       </dependency>
       <dependency>
         <groupId>dev.inlay</groupId>
+        <artifactId>inlay-network</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>dev.inlay</groupId>
         <artifactId>inlay-protocol</artifactId>
         <version>${project.version}</version>
       </dependency>
@@ -93,6 +98,11 @@
       <dependency>
         <groupId>dev.inlay</groupId>
         <artifactId>inlay-component-local</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>dev.inlay</groupId>
+        <artifactId>inlay-component-http</artifactId>
         <version>${project.version}</version>
       </dependency>
       <dependency>

@@ -16,7 +16,7 @@
     Not WebFlux: Spring Boot would make a web application of any that has it.
 
     Classes are looked for in the order of the jars. So the few jars that give a start most of its classes come before the runtime's
-    many libraries, which inlay-component-pluggable brings: Actuator, Reactor and Netty by way of Lettuce, and Resilience4j.
+    many libraries, which inlay-network brings: Actuator, Reactor and Netty by way of Lettuce, and Resilience4j.
   -->
   <dependencies>
     <dependency>
@@ -33,15 +33,27 @@
       <groupId>org.springframework.boot</groupId>
       <artifactId>spring-boot-starter-actuator</artifactId>
     </dependency>
-    <!-- The client of state.redis. -->
     <dependency>
-      <groupId>io.lettuce</groupId>
-      <artifactId>lettuce-core</artifactId>
+      <groupId>dev.inlay</groupId>
+      <artifactId>inlay-component-redis</artifactId>
     </dependency>
     <!-- Circuit breakers and retries in Actuator. -->
     <dependency>
       <groupId>io.github.resilience4j</groupId>
       <artifactId>resilience4j-spring-boot4</artifactId>
+    </dependency>
+    <!-- Service invocation, calls of the application's routes, Dapr's API and the control plane. -->
+    <dependency>
+      <groupId>dev.inlay</groupId>
+      <artifactId>inlay-network</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>dev.inlay</groupId>
+      <artifactId>inlay-component-kubernetes</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>dev.inlay</groupId>
+      <artifactId>inlay-component-http</artifactId>
     </dependency>
     <!-- Components written for Dapr that run as processes of their own. -->
     <dependency>

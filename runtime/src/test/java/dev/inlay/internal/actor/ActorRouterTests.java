@@ -1,12 +1,12 @@
 package dev.inlay.internal.actor;
 
+import dev.inlay.internal.peer.TestPeerErrors;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.inlay.actor.ActorKey;
 import dev.inlay.error.InlayException;
 import dev.inlay.internal.error.ErrorMessages;
-import dev.inlay.internal.network.peer.PeerFailures;
 import dev.inlay.internal.peer.ActorReminder;
 import dev.inlay.internal.peer.OutgoingActorCalls;
 import dev.inlay.internal.resiliency.ResiliencyPolicies;
@@ -86,7 +86,7 @@ class ActorRouterTests {
         ActorRouter router = new ActorRouter(
                 placement,
                 new ActiveActors(name -> null, ActorListener.NONE, time),
-                new DeadInstance(PeerFailures.connectionRefused()),
+                new DeadInstance(TestPeerErrors.connectionRefused()),
                 ResiliencyPolicies.none(),
                 Telemetry.none(),
                 () -> false,
@@ -132,7 +132,7 @@ class ActorRouterTests {
         "error from actor service: (500) error invoke actor method: remote actor moved, false"
     })
     void aCallIsNotRepeatedBecauseItsActorHasPassedOnTheRefusalOfAnotherCall(String error, boolean isRepeated) {
-        assertThat(ActorRouter.isRefused(PeerFailures.internal(error))).isEqualTo(isRepeated);
+        assertThat(ActorRouter.isRefused(TestPeerErrors.internal(error))).isEqualTo(isRepeated);
     }
 
     @Test

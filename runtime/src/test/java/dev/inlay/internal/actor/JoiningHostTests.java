@@ -1,12 +1,12 @@
 package dev.inlay.internal.actor;
 
+import dev.inlay.internal.peer.TestPeerErrors;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.inlay.actor.ActorKey;
 import dev.inlay.error.ActorError;
 import dev.inlay.error.InlayException;
 import dev.inlay.internal.error.ErrorMessages;
-import dev.inlay.internal.network.peer.PeerFailures;
 import dev.inlay.internal.peer.ActorReminder;
 import dev.inlay.internal.peer.OutgoingActorCalls;
 import dev.inlay.internal.placement.MemberPlacement;
@@ -130,7 +130,7 @@ class JoiningHostTests implements OutgoingActorCalls {
                 .instance
                 .port()
                 .invoke(type, id, request)
-                .onErrorMap(error -> PeerFailures.internal(ErrorMessages.of(error)));
+                .onErrorMap(error -> TestPeerErrors.internal(ErrorMessages.of(error)));
     }
 
     @Override

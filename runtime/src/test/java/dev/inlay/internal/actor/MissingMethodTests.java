@@ -1,9 +1,9 @@
 package dev.inlay.internal.actor;
 
+import dev.inlay.internal.peer.TestPeerErrors;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.inlay.actor.ActorKey;
-import dev.inlay.internal.network.peer.PeerFailures;
 import dev.inlay.internal.peer.ActorReminder;
 import dev.inlay.internal.peer.OutgoingActorCalls;
 import dev.inlay.internal.resiliency.ResiliencyPolicies;
@@ -58,7 +58,7 @@ class MissingMethodTests implements OutgoingActorCalls {
             PeerAddress address, String appId, String type, String id, InvokeRequest request) {
         return error.isEmpty()
                 ? Mono.just(new InvokeResponse(200, MessageHeaders.empty(), MessageBody.empty()))
-                : Mono.error(PeerFailures.internal("error invoke actor method: " + error));
+                : Mono.error(TestPeerErrors.internal("error invoke actor method: " + error));
     }
 
     @Override

@@ -8,7 +8,6 @@ import dev.inlay.internal.component.ResourceValueResolver;
 import dev.inlay.internal.encryption.Keyring;
 import dev.inlay.internal.health.Readiness;
 import dev.inlay.internal.job.scheduler.JobSchedulers;
-import dev.inlay.internal.network.peer.RemoteApps;
 import dev.inlay.internal.peer.ActorReminder;
 import dev.inlay.internal.peer.OutgoingActorCalls;
 import dev.inlay.internal.resiliency.ResiliencyPolicies;
@@ -27,19 +26,19 @@ public final class TestBlocks {
     private TestBlocks() {}
 
     /** All blocks of a runtime without manifests. */
-    public static BlockInstances withoutComponents(AppIdentity app, RemoteApps remote) {
+    public static BlockInstances withoutComponents(AppIdentity app, Object remote) {
         return BlockInstances.create(
                 BlockSettings.defaults(BuildingBlocks.all("statestore")), context(app, ComponentLookup.none(), remote));
     }
 
     /** A context without policies and without an application. */
-    public static BlockContext context(AppIdentity app, ComponentLookup components, RemoteApps remote) {
+    public static BlockContext context(AppIdentity app, ComponentLookup components, Object remote) {
         return context(app, components, remote, TimeSource.system());
     }
 
     /** The same with another time. */
     public static BlockContext context(
-            AppIdentity app, ComponentLookup components, RemoteApps remote, TimeSource time) {
+            AppIdentity app, ComponentLookup components, Object remote, TimeSource time) {
         return new BlockContext(
                 app,
                 components,

@@ -1,5 +1,6 @@
 package dev.inlay.internal.workflow;
 
+import dev.inlay.internal.peer.TestPeerErrors;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.protobuf.StringValue;
@@ -168,7 +169,7 @@ final class Lab {
                 .delayUntil(signal -> peer.network.latency())
                 .dematerialize();
         return Mono.firstWithSignal(reply, death(peer.network))
-                .onErrorMap(error -> dev.inlay.internal.network.peer.PeerFailures.internal(String.valueOf(error.getMessage())));
+                .onErrorMap(error -> TestPeerErrors.internal(String.valueOf(error.getMessage())));
     }
 
     private Mono<Void> deliver(DueJob job) {

@@ -11,7 +11,8 @@ import dev.inlay.internal.workflow.typed.client.WorkflowOutbox;
 import dev.inlay.pubsub.PublishRequest;
 import dev.inlay.workflow.StartOptions;
 import dev.inlay.workflow.WorkflowClient;
-import io.grpc.Status;
+import dev.inlay.error.ErrorCode.GrpcStatus;
+import dev.inlay.internal.peer.PeerErrors;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -85,7 +86,7 @@ class RefusalTests {
                           | NOT_FOUND      | table not found
             """)
     void anAnswerOfAnotherInstanceIsARefusalOnlyInTheFormsOfTheProtocol(
-            @Nullable Refusal expected, Status.Code code, String text) {
+            @Nullable Refusal expected, GrpcStatus code, String text) {
         assertThat(Refusal.of(PeerFailures.fromPeer("w", Protocol.CREATE, answer(code, text))))
                 .isEqualTo(expected);
     }
@@ -94,17 +95,17 @@ class RefusalTests {
     void onlyAnotherInstanceCanLackAMethod() {
         String ofDaprd = "no such method: InlayRetry";
 
-        assertThat(PeerFailures.lacksMethod(Protocol.RETRY, answer(Status.Code.INTERNAL, ofDaprd)))
+        assertThat(PeerFailures.lacksMethod(Protocol.RETRY, answer(GrpcStatus.INTERNAL, ofDaprd)))
                 .isTrue();
         assertThat(PeerFailures.lacksMethod(Protocol.RETRY, new IllegalStateException(ofDaprd)))
                 .isFalse();
     }
 
-    private static Throwable answer(Status.Code code, String text) {
+    private static Throwable answer(GrpcStatus code, String text) {
         return new InlayException(
                 ActorError.INVOKE,
                 text,
-                dev.inlay.internal.network.peer.PeerFailures.of(code.toStatus().withDescription(text)));
+                PeerErrors.of(code.number(), text, null));
     }
 
     private static final class FailingOutbox implements WorkflowOutbox {

@@ -1,4 +1,4 @@
-package dev.inlay.component.local.binding;
+package dev.inlay.component.http;
 
 import static dev.inlay.testkit.component.Calls.await;
 import static dev.inlay.testkit.component.Calls.failureOf;

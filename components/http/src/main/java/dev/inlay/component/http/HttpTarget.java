@@ -1,4 +1,4 @@
-package dev.inlay.component.local.binding;
+package dev.inlay.component.http;
 
 import static dev.inlay.binding.BindingException.invalidRequest;
 import static java.nio.charset.StandardCharsets.ISO_8859_1;

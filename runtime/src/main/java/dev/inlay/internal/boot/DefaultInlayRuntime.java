@@ -1,5 +1,7 @@
 package dev.inlay.internal.boot;
 
+import dev.inlay.internal.component.Manifests;
+import dev.inlay.invoke.InvokeClient;
 import dev.inlay.InlayRuntime;
 import dev.inlay.RuntimeOptions;
 import dev.inlay.component.AppIdentity;
@@ -69,6 +71,7 @@ final class DefaultInlayRuntime implements InlayRuntime {
     private final ComponentRegistry registry;
     private final Topology topology;
     private final RuntimeNetwork network;
+    private final boolean hasNetwork;
     private final Peers peers;
     private final Telemetry telemetry;
     private final TimeSource time;
@@ -107,6 +110,10 @@ final class DefaultInlayRuntime implements InlayRuntime {
         this.plan = manifests.usable().checked();
         this.options = builder.options;
         this.network = builder.network().open();
+        this.hasNetwork = builder.network().isPresent();
+        if (!hasNetwork && plan.manifests().configuration().nameResolution() != null) {
+            throw MissingModuleException.network("The name resolver of the Configuration");
+        }
         this.registry = new ComponentRegistry(plan.components());
         registry.setInvalid(manifests.ignored());
         this.stepLevel = builder.stepLevel;
@@ -140,7 +147,7 @@ final class DefaultInlayRuntime implements InlayRuntime {
                 builder.opensPortWhenNeeded && plan.manifests().configuration().nameResolution() == null;
         boolean callsThroughDatabase =
                 builder.cluster != null && builder.cluster.calls() == ClusterSettings.Calls.DATABASE;
-        boolean isLazy = (awaitsDemand || callsThroughDatabase) && topology.deferNetwork();
+        boolean isLazy = (awaitsDemand || callsThroughDatabase || !hasNetwork) && topology.deferNetwork();
         this.lazyNetwork = isLazy ? new LazyNetwork(topology, peers, Mono.defer(this::openPort), time) : null;
         if (builder.defersDefaultComponents) {
             plan.optionalComponents(!isLazy).forEach(registry::defer);
@@ -252,7 +259,7 @@ final class DefaultInlayRuntime implements InlayRuntime {
     public Mono<Void> start() {
         // The application chooses the versions of gRPC and Netty. Without the guard, a LinkageError would leave the
         // start waiting.
-        Mono<Void> steps = (topology.expectsPort() ? Mono.fromRunnable(port::reserve) : Mono.empty())
+        Mono<Void> steps = (hasNetwork && topology.expectsPort() ? Mono.fromRunnable(port::reserve) : Mono.empty())
                 .then(Mono.fromRunnable(DetachedThreads::prestartParallel))
                 .then(Mono.when(
                         Mono.fromRunnable(this::startScheduler),
@@ -283,7 +290,7 @@ final class DefaultInlayRuntime implements InlayRuntime {
                 return Mono.empty();
             }
             channel = application;
-            if (topology.isClient()) {
+            if (topology.isClient() || (!hasNetwork && topology.expectsPort())) {
                 return topology.join();
             }
             if (lazyNetwork != null && topology.expectsPort()) {
@@ -395,6 +402,11 @@ final class DefaultInlayRuntime implements InlayRuntime {
 
     @Override
     public <T> T client(Class<T> type) {
+        if (type == InvokeClient.class && !hasNetwork) {
+            throw MissingModuleException.network("Service invocation");
+        } else if (type == Manifests.class) {
+            return type.cast(plan.manifests());
+        }
         return type == ActorStore.class
                 ? type.cast(actorStore)
                 : topology.findClient(type).orElseGet(() -> blocks.client(type));

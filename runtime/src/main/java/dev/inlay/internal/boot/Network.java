@@ -10,11 +10,16 @@ import reactor.util.context.ContextView;
  */
 public interface Network {
 
-    /** The implementation on the class path, with its default settings. */
+    /** The implementation on the class path, with its default settings; {@link NoNetwork} if there is none. */
     static Network find() {
         return ServiceLoader.load(Network.class, Network.class.getClassLoader())
                 .findFirst()
-                .orElseThrow();
+                .orElse(NoNetwork.INSTANCE);
+    }
+
+    /** False if the module is missing. */
+    default boolean isPresent() {
+        return true;
     }
 
     /** The building block for service invocation. */

@@ -75,7 +75,7 @@ class RunRequestsTests {
 
     @Test
     void theRunIsAskedToStopAnApplication() throws IOException {
-        assertThat(submit("action=stop&id=running+one").headers().get("Location"))
+        assertThat(submit("action=stop&id=running+one").headers().first("Location"))
                 .isEqualTo("/applications/running%20one");
 
         assertThat(requests()).singleElement().asString().contains("\"stop\"", "\"running one\"");
@@ -83,7 +83,7 @@ class RunRequestsTests {
 
     @Test
     void anApplicationThatHasEndedCanBeStarted() throws IOException {
-        assertThat(submit("action=restart&id=ended").headers().get("Location")).isEqualTo("/applications/ended");
+        assertThat(submit("action=restart&id=ended").headers().first("Location")).isEqualTo("/applications/ended");
 
         assertThat(requests()).singleElement().asString().contains("\"restart\"", "\"ended\"");
     }

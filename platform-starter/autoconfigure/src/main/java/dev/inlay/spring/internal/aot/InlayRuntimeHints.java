@@ -1,5 +1,6 @@
 package dev.inlay.spring.internal.aot;
 
+import dev.inlay.spring.internal.modules.ModuleCheck;
 import dev.inlay.component.ComponentFactory;
 import dev.inlay.component.ComponentFactorySource;
 import dev.inlay.spring.internal.BlockingClients;
@@ -57,7 +58,7 @@ final class InlayRuntimeHints implements RuntimeHintsRegistrar {
         if (ClassUtils.isPresent("org.springframework.web.servlet.DispatcherServlet", classes)) {
             hints.proxies().registerJdkProxy(TypeReference.of("jakarta.servlet.http.HttpServletRequest"));
         }
-        if (ClassUtils.isPresent("io.lettuce.core.RedisURI", classes)) {
+        if (ClassUtils.isPresent(ModuleCheck.REDIS, classes)) {
             BindableRuntimeHintsRegistrar.forTypes(RedisConnectionProperties.class)
                     .registerHints(hints, classes);
         }

@@ -1,5 +1,8 @@
 package dev.inlay.spring.internal.api;
 
+import dev.inlay.spring.internal.lifecycle.ShutdownDelay;
+import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;
+import dev.inlay.spring.internal.modules.ModuleCheck;
 import dev.inlay.InlayRuntime;
 import dev.inlay.RuntimeOptions;
 import dev.inlay.component.AppIdentity;
@@ -42,6 +45,7 @@ import reactor.netty.http.HttpResources;
 @ConditionalOnProperty(name = "inlay.enabled", matchIfMissing = true)
 @ConditionalOnProperty(name = "inlay.api.enabled")
 @ConditionalOnProperty(name = "inlay.isolated", havingValue = "false", matchIfMissing = true)
+@ConditionalOnClass(name = ModuleCheck.NETWORK)
 public class InlayApiAutoConfiguration {
 
     private static final String TOKEN_VARIABLE = "DAPR_API_TOKEN";
@@ -113,6 +117,11 @@ public class InlayApiAutoConfiguration {
                         true),
                 HttpResources.get(),
                 TimeSource.system());
+    }
+
+    @Bean
+    ShutdownDelay.Ingress inlayApiIngress(ApiServers servers) {
+        return servers::drainIngress;
     }
 
     /** Where metrics, health and metadata are served. In a cluster, as with Dapr's sidecar, others may read them. */

@@ -1,5 +1,6 @@
 package dev.inlay.spring.internal.cluster;
 
+import dev.inlay.spring.internal.modules.ModuleCheck;
 import dev.inlay.InlayRuntime;
 import dev.inlay.component.AppIdentity;
 import dev.inlay.component.ComponentFactory;
@@ -99,7 +100,9 @@ public final class ClusterConfigurer {
     private ClusterSettings.Calls calls() {
         InlayProperties.Cluster.Calls chosen = properties.cluster().calls();
         boolean isRedis = components.store() == Store.REDIS;
-        if (chosen == null) {
+        if (!ModuleCheck.HAS_NETWORK) {
+            return ClusterSettings.Calls.DATABASE;
+        } else if (chosen == null) {
             return isRedis ? ClusterSettings.Calls.NETWORK : ClusterSettings.Calls.AUTO;
         }
         if (isRedis && chosen != InlayProperties.Cluster.Calls.NETWORK) {
@@ -159,7 +162,7 @@ public final class ClusterConfigurer {
 
     private void checkRedis(boolean hasLibrary) {
         if (!hasLibrary) {
-            throw invalid("The client for Redis is missing. Add the dependency io.lettuce:lettuce-core.");
+            throw invalid("The components for Redis are missing. Add the dependency dev.inlay:inlay-component-redis.");
         }
         if (!hasField("redisHost") && !hasRedis()) {
             throw invalid(

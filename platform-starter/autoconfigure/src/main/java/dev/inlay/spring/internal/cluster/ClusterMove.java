@@ -168,7 +168,7 @@ public record ClusterMove(
         if (!hasRedis) {
             throw invalid(
                     from,
-                    "The application has no Redis. Keep spring.data.redis.host and the dependency io.lettuce:lettuce-core as long"
+                    "The application has no Redis. Keep spring.data.redis.host and the dependency dev.inlay:inlay-component-redis as long"
                             + " as this property is set.");
         }
         if (former.properties().state().metadata().entrySet().stream()

@@ -1,5 +1,7 @@
 package dev.inlay.spring.internal.kubernetes;
 
+import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;
+import dev.inlay.spring.internal.modules.ModuleCheck;
 import dev.inlay.component.AppIdentity;
 import dev.inlay.internal.boot.RuntimeBuilder;
 import dev.inlay.internal.component.reload.HotReload;
@@ -35,6 +37,7 @@ import org.springframework.util.StringUtils;
 @AutoConfiguration(after = InlayAutoConfiguration.class)
 @ConditionalOnProperty(name = "inlay.enabled", matchIfMissing = true)
 @ConditionalOnProperty(name = "inlay.kubernetes.enabled")
+@ConditionalOnClass(name = ModuleCheck.NETWORK)
 public class InlayKubernetesAutoConfiguration {
 
     private static final Logger LOG = LoggerFactory.getLogger(InlayKubernetesAutoConfiguration.class);

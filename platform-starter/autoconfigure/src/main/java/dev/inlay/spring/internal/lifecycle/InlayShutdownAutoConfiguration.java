@@ -1,6 +1,5 @@
 package dev.inlay.spring.internal.lifecycle;
 
-import dev.inlay.internal.network.ApiServers;
 import dev.inlay.spring.InlayProperties;
 import dev.inlay.spring.internal.runtime.InlayAutoConfiguration;
 import dev.inlay.spring.internal.start.Deployment;
@@ -60,17 +59,17 @@ public class InlayShutdownAutoConfiguration {
     ShutdownDelay inlayShutdownDelay(
             ApplicationContext context,
             InlayProperties properties,
-            ObjectProvider<ApiServers> api,
+            ObjectProvider<ShutdownDelay.Ingress> api,
             StoreChoice choice) {
         boolean hasLoadBalancer = choice.deployment().place() != null
                 && !properties.isolated()
                 && !properties.kubernetes().enabled()
                 && context.containsBean("inlayConnectionCloseFilter");
-        ApiServers servers = api.getIfAvailable();
+        ShutdownDelay.Ingress servers = api.getIfAvailable();
         return new ShutdownDelay(
                 context,
                 Objects.requireNonNullElse(properties.shutdownDelay(), hasLoadBalancer ? DEFAULT_DELAY : Duration.ZERO),
-                servers == null ? Mono.empty() : servers.drainIngress(),
+                servers == null ? Mono.empty() : servers.drain(),
                 TimeSource.system());
     }
 

@@ -51,4 +51,11 @@ public final class ShutdownDelay implements ApplicationListener<ContextClosedEve
     public int getOrder() {
         return HIGHEST_PRECEDENCE;
     }
+
+    /** The addresses of Dapr's API that a load balancer uses. */
+    public interface Ingress {
+
+        /** Moves the clients away. */
+        Mono<Void> drain();
+    }
 }

@@ -38,7 +38,7 @@ import org.springframework.core.env.Environment;
             "org.springframework.boot.autoconfigure.data.redis.RedisAutoConfiguration",
             "org.springframework.boot.data.redis.autoconfigure.DataRedisAutoConfiguration"
         })
-@ConditionalOnClass(ClientResources.class)
+@ConditionalOnClass({ClientResources.class, RedisConnectionSettings.class})
 @ConditionalOnProperty(name = "inlay.enabled", matchIfMissing = true)
 public class InlayRedisAutoConfiguration {
 

@@ -1,5 +1,6 @@
 package dev.inlay.spring.internal.runtime;
 
+import dev.inlay.spring.internal.modules.ModuleCheck;
 import dev.inlay.component.AppIdentity;
 import dev.inlay.component.ComponentFactory;
 import dev.inlay.component.redis.RedisConfigurationStoreFactory;
@@ -50,6 +51,7 @@ public final class EarlyRuntimeSettings implements AutoCloseable {
         if (!properties.kubernetes().enabled()) {
             return builder;
         }
+        ModuleCheck.requireKubernetes();
         if (controlPlane == null) {
             controlPlane = new ControlPlaneConnection(
                     new InlayKubernetesAutoConfiguration().inlayControlPlane(properties, app, environment));
@@ -72,7 +74,7 @@ public final class EarlyRuntimeSettings implements AutoCloseable {
     private List<ComponentFactory> factories() {
         List<ComponentFactory> factories = new ArrayList<>();
         ClassLoader classes = application.getClassLoader();
-        if (ClassUtils.isPresent("io.lettuce.core.resource.ClientResources", classes)
+        if (ModuleCheck.HAS_REDIS
                 && OnRedisAddressCondition.hasAddress(environment)) {
             RedisConnectionProperties redis = RedisConnectionProperties.of(environment);
             // An SSL bundle is a bean.

@@ -1,5 +1,8 @@
 package dev.inlay.spring.internal.runtime;
 
+import dev.inlay.internal.component.Manifests;
+import dev.inlay.spring.internal.modules.RouteCheck;
+import dev.inlay.spring.internal.modules.ModuleCheck;
 import dev.inlay.InlayRuntime;
 import dev.inlay.codec.JsonCodec;
 import dev.inlay.component.AppIdentity;
@@ -159,6 +162,10 @@ public class InlayAutoConfiguration {
         PropertyNameValidator.validate(environment);
         RuntimePropertiesMapper mapper = new RuntimePropertiesMapper(properties, environment, choice);
         mapper.checkClusterProperties();
+        ModuleCheck.requireNetwork(properties, environment, choice.cluster());
+        if (choice.allowsOtherDefaults()) {
+            ModuleCheck.requireRedis(properties, context);
+        }
         List<ComponentFactory> ownFactories = factories.stream().toList();
         RuntimeBuilder builder = mapper.runtimeBuilder(app, ownFactories).codec(codec);
         if (mapper.opensPortWhenNeeded(hasBean(context, ActorClass.class) || hasBean(context, WorkflowType.class))) {
@@ -182,6 +189,9 @@ public class InlayAutoConfiguration {
             builder.defaultComponent(mapper.embeddedLockStore());
         }
         InlayRuntime runtime = builder.build();
+        if (!ModuleCheck.HAS_NETWORK && properties.invoke().serve() && !properties.isolated() && isWeb(context)) {
+            RouteCheck.run(context, runtime.client(Manifests.class), properties);
+        }
         LazyWorkflows workflows = runtime.client(LazyWorkflows.class);
         workflows.writeDaprReminders(properties.workflows().daprReminders());
         workflows.compactHistory(Objects.requireNonNullElse(
@@ -214,6 +224,10 @@ public class InlayAutoConfiguration {
     @ConditionalOnMissingBean
     JobClient inlayJobClient(InlayRuntime runtime) {
         return runtime.client(JobChanges.class).client((topic, change) -> TurnMessages.offer(change), Mono::empty);
+    }
+
+    private static boolean isWeb(ApplicationContext context) {
+        return context.containsBean("requestMappingHandlerMapping");
     }
 
     private static boolean hasBean(ListableBeanFactory beans, Class<?> type) {

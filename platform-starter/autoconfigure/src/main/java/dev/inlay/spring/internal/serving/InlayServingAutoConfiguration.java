@@ -1,5 +1,6 @@
 package dev.inlay.spring.internal.serving;
 
+import dev.inlay.spring.internal.modules.ModuleCheck;
 import dev.inlay.internal.app.AppChannel;
 import dev.inlay.spring.InlayProperties;
 import dev.inlay.spring.internal.runtime.InlayAutoConfiguration;
@@ -35,6 +36,7 @@ import org.springframework.web.servlet.handler.MappedInterceptor;
         name = {"inlay.enabled", "inlay.invoke.serve"},
         matchIfMissing = true)
 @ConditionalOnProperty(name = "inlay.isolated", havingValue = "false", matchIfMissing = true)
+@ConditionalOnClass(name = ModuleCheck.NETWORK)
 public class InlayServingAutoConfiguration {
 
     @Configuration(proxyBeanMethods = false)

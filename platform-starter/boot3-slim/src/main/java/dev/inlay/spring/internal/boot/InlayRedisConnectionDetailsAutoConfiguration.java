@@ -29,7 +29,7 @@ import org.springframework.core.env.Environment;
 @AutoConfiguration(
         after = RedisAutoConfiguration.class,
         beforeName = "dev.inlay.spring.internal.redis.InlayRedisAutoConfiguration")
-@ConditionalOnClass({ClientResources.class, RedisConnectionDetails.class})
+@ConditionalOnClass({ClientResources.class, RedisConnectionSettings.class, RedisConnectionDetails.class})
 @ConditionalOnProperty(name = "inlay.enabled", matchIfMissing = true)
 public class InlayRedisConnectionDetailsAutoConfiguration {
 

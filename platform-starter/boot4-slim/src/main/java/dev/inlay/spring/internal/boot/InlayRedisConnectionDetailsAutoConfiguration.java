@@ -32,7 +32,7 @@ import org.springframework.util.ReflectionUtils;
 @AutoConfiguration(
         after = DataRedisAutoConfiguration.class,
         beforeName = "dev.inlay.spring.internal.redis.InlayRedisAutoConfiguration")
-@ConditionalOnClass({ClientResources.class, DataRedisConnectionDetails.class})
+@ConditionalOnClass({ClientResources.class, RedisConnectionSettings.class, DataRedisConnectionDetails.class})
 @ConditionalOnProperty(name = "inlay.enabled", matchIfMissing = true)
 public class InlayRedisConnectionDetailsAutoConfiguration {
 

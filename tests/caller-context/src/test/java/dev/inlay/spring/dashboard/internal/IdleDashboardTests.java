@@ -13,9 +13,8 @@ import dev.inlay.spring.internal.dashboard.DashboardProperties;
 import dev.inlay.time.TimeSource;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
-import io.netty.handler.codec.http.DefaultHttpHeaders;
-import io.netty.handler.codec.http.HttpHeaders;
-import io.netty.handler.codec.http.HttpMethod;
+import dev.inlay.message.MessageHeaders;
+import dev.inlay.dashboard.internal.instance.HttpVerb;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.List;
@@ -57,11 +56,11 @@ class IdleDashboardTests implements RuntimeTransport {
     }
 
     private int visit(String token) {
-        HttpHeaders headers = new DefaultHttpHeaders().set("Authorization", "Bearer " + token);
+        MessageHeaders headers = MessageHeaders.of("Authorization", "Bearer " + token);
         Access access = new TokenAccess(
                 new ApplicationViewer("ann", true, false), "secret", new TokenAccess.Cookie("session", ""), "");
         return dashboard
-                .answer(new PageRequest(HttpMethod.GET, "/overview", headers, Mono.empty()), access)
+                .answer(new PageRequest(HttpVerb.GET, "/overview", headers, Mono.empty()), access)
                 .block(LIMIT)
                 .status();
     }

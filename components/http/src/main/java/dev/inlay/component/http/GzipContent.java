@@ -1,4 +1,4 @@
-package dev.inlay.component.local.binding;
+package dev.inlay.component.http;
 
 import dev.inlay.binding.BindingException;
 import dev.inlay.binding.BindingRequest;

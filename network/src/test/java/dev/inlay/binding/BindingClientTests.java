@@ -1,11 +1,11 @@
 package dev.inlay.binding;
 
+import dev.inlay.internal.boot.ManagedRuntime;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.entry;
 
-import dev.inlay.InlayRuntime;
 import dev.inlay.codec.TypeRef;
 import dev.inlay.component.AppIdentity;
 import dev.inlay.internal.app.AppHealth;
@@ -83,7 +83,7 @@ class BindingClientTests extends BindingFixture {
     void callsAndEventsAreCountedWithDaprsLabels() throws Exception {
         DaprMetrics metrics =
                 new DaprMetrics(new AppIdentity("app", "shop"), MetricSettings.defaults(), TimeSource.system());
-        InlayRuntime runtime = start(binding("queue", ""), builder -> builder.metrics(metrics));
+        ManagedRuntime runtime = start(binding("queue", ""), builder -> builder.metrics(metrics));
         BindingClient client = runtime.client(BindingClient.class);
         runtime.client(BindingRegistry.class).register("queue", (data, metadata) -> client.invoke("queue", "get", data)
                 .then());
@@ -100,7 +100,7 @@ class BindingClientTests extends BindingFixture {
 
     @Test
     void theMetadataApiListsTheDirections() throws IOException {
-        InlayRuntime runtime = start(binding("both", "") + binding("out", "{name: Direction, value: ' Output'}"));
+        ManagedRuntime runtime = start(binding("both", "") + binding("out", "{name: Direction, value: ' Output'}"));
 
         assertThat(runtime.api(() -> {}).metadata().get().components())
                 .extracting(RuntimeMetadata.LoadedComponent::capabilities)

@@ -1,9 +1,9 @@
 package dev.inlay.binding;
 
+import dev.inlay.internal.boot.ManagedRuntime;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.awaitility.Awaitility.await;
 
-import dev.inlay.InlayRuntime;
 import dev.inlay.RuntimeOptions;
 import dev.inlay.component.Component;
 import dev.inlay.component.ComponentContext;
@@ -45,7 +45,7 @@ abstract class BindingFixture implements ComponentFactory, ReloadListener {
     volatile Function<BindingRequest, Mono<BindingResponse>> responder =
             request -> Mono.just(new BindingResponse(request.data(), request.metadata()));
 
-    private @Nullable InlayRuntime runtime;
+    private @Nullable ManagedRuntime runtime;
 
     @TempDir
     Path folder;
@@ -95,13 +95,13 @@ abstract class BindingFixture implements ComponentFactory, ReloadListener {
         Files.move(complete, folder.resolve("bindings.yaml"), StandardCopyOption.ATOMIC_MOVE);
     }
 
-    InlayRuntime start(String manifests) throws IOException {
+    ManagedRuntime start(String manifests) throws IOException {
         return start(manifests, UnaryOperator.identity());
     }
 
-    InlayRuntime start(String manifests, UnaryOperator<RuntimeBuilder> settings) throws IOException {
+    ManagedRuntime start(String manifests, UnaryOperator<RuntimeBuilder> settings) throws IOException {
         write(manifests);
-        InlayRuntime built = settings.apply(new RuntimeBuilder(RuntimeOptions.of("app")
+        ManagedRuntime built = settings.apply(new RuntimeBuilder(RuntimeOptions.of("app")
                                 .withHostAddress("127.0.0.1")
                                 .withResourcesPaths(List.of(folder)))
                         .factories(List.of(this))

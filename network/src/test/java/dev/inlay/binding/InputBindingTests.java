@@ -1,5 +1,6 @@
 package dev.inlay.binding;
 
+import dev.inlay.internal.boot.ManagedRuntime;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -7,7 +8,6 @@ import static org.awaitility.Awaitility.await;
 
 import com.google.protobuf.ByteString;
 import com.google.protobuf.Empty;
-import dev.inlay.InlayRuntime;
 import dev.inlay.codec.JsonCodec;
 import dev.inlay.internal.app.AppHealth;
 import dev.inlay.internal.app.AppOptions;
@@ -67,7 +67,7 @@ class InputBindingTests extends BindingFixture {
         closers.forEach(Runnable::run);
     }
 
-    private void serveHttp(InlayRuntime runtime) {
+    private void serveHttp(ManagedRuntime runtime) {
         DisposableServer server = HttpServer.create()
                 .host("127.0.0.1")
                 .port(0)
@@ -91,7 +91,7 @@ class InputBindingTests extends BindingFixture {
         serve(runtime, server.port(), AppOptions.Protocol.HTTP);
     }
 
-    private void serve(InlayRuntime runtime, int port, AppOptions.Protocol protocol) {
+    private void serve(ManagedRuntime runtime, int port, AppOptions.Protocol protocol) {
         AppConnection connection = AppChannels.connect(
                 new AppOptions("app", "127.0.0.1", port, protocol, 0, "token", null),
                 (request, next) -> next.apply(request),
@@ -135,7 +135,7 @@ class InputBindingTests extends BindingFixture {
     void anApplicationThatAnswersTooLateIsAskedAgain() throws Exception {
         AtomicBoolean isFirst = new AtomicBoolean(true);
         statuses = call -> isFirst.getAndSet(false) ? Mono.never() : Mono.just(200);
-        InlayRuntime runtime = start(binding("queue", ""));
+        ManagedRuntime runtime = start(binding("queue", ""));
         runtime.client(BindingRegistry.class).probeTimeout(Duration.ofMillis(300));
         serveHttp(runtime);
 
@@ -219,7 +219,7 @@ class InputBindingTests extends BindingFixture {
 
     @Test
     void anEventThatAMethodCannotReadGoesToTheDeadLetterBindingWithoutRetriesAndHoldsUpNoOthers() throws Exception {
-        InlayRuntime runtime = start(
+        ManagedRuntime runtime = start(
                 binding("queue", INPUT + ", {name: deadLetterBinding, value: out}")
                         + binding("sequential", INPUT)
                         + binding("out", "{name: direction, value: output}")
@@ -245,7 +245,7 @@ class InputBindingTests extends BindingFixture {
         awaitKept(runtime, 1);
     }
 
-    private static void awaitKept(InlayRuntime runtime, int events) {
+    private static void awaitKept(ManagedRuntime runtime, int events) {
         await().atMost(LIMIT)
                 .until(() -> runtime.client(FailedTriggers.class)
                                 .list(1)
@@ -257,7 +257,7 @@ class InputBindingTests extends BindingFixture {
     @Test
     void anEventThatTheApplicationCannotReadIsGivenUpOnlyIfItWouldHoldUpTheOthers() throws Exception {
         statuses = call -> Mono.just(call.endsWith("ON") ? 500 : 400);
-        InlayRuntime runtime = start(
+        ManagedRuntime runtime = start(
                 binding("queue", INPUT) + binding("sequential", INPUT), builder -> JobStores.withStore(builder, this));
         serveHttp(runtime);
         Reading first = nextReading();
@@ -291,7 +291,7 @@ class InputBindingTests extends BindingFixture {
 
     @Test
     void aShutdownWaitsForTheEventsInProgress() throws Exception {
-        InlayRuntime runtime = start(binding("queue", INPUT));
+        ManagedRuntime runtime = start(binding("queue", INPUT));
         serveHttp(runtime);
         Reading reading = nextReading();
 

@@ -1,6 +1,5 @@
 package dev.inlay.actor;
 
-import dev.inlay.internal.actor.ActorType;
 import java.lang.annotation.Documented;
 import java.lang.annotation.ElementType;
 import java.lang.annotation.Retention;
@@ -34,6 +33,9 @@ import java.lang.annotation.Target;
 @Retention(RetentionPolicy.RUNTIME)
 @OpenInKotlin
 public @interface Actor {
+
+    /** The default of {@link #maxCallDepth}, which is that of Dapr. */
+    int DEFAULT_MAX_CALL_DEPTH = 32;
 
     /**
      * The name of the actor type. The name is part of the keys of the stored state, so actors lose access to their
@@ -94,5 +96,5 @@ public @interface Actor {
      *
      * @return the maximum depth, which is 32 by default
      */
-    int maxCallDepth() default ActorType.DEFAULT_MAX_CALL_DEPTH;
+    int maxCallDepth() default DEFAULT_MAX_CALL_DEPTH;
 }

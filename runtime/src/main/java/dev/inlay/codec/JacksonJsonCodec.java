@@ -28,9 +28,9 @@ import org.jspecify.annotations.Nullable;
  * A {@link JsonCodec} based on Jackson 2, configured like Spring Boot's: unknown properties are ignored, dates are ISO
  * text.
  */
-final class JacksonJsonCodec implements JsonCodec, CodecVariants {
+public final class JacksonJsonCodec implements JsonCodec, CodecVariants {
 
-    static final JsonCodec STANDARD = new JacksonJsonCodec(() -> Standard.WRITER, () -> Standard.MAPPER);
+    public static final JsonCodec STANDARD = new JacksonJsonCodec(() -> Standard.WRITER, () -> Standard.MAPPER);
 
     private final Supplier<JsonWriter> writer;
     private final Supplier<ObjectMapper> mapper;

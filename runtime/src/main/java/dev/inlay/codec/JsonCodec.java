@@ -1,5 +1,6 @@
 package dev.inlay.codec;
 
+import dev.inlay.internal.support.Engine;
 import java.lang.reflect.Type;
 import org.jspecify.annotations.Nullable;
 
@@ -37,6 +38,6 @@ public interface JsonCodec {
 
     /** The default codec. */
     static JsonCodec standard() {
-        return JacksonJsonCodec.STANDARD;
+        return Engine.get().standardCodec();
     }
 }

@@ -1,7 +1,7 @@
 package dev.inlay.component;
 
+import dev.inlay.internal.support.ComponentTexts;
 import dev.inlay.codec.JsonCodec;
-import dev.inlay.internal.component.FactoryCatalog;
 import dev.inlay.time.TimeSource;
 
 /**
@@ -29,7 +29,7 @@ public record ComponentContext(
      */
     public boolean isOf(String otherType, String otherVersion) {
         return type.strip().equalsIgnoreCase(otherType.strip())
-                && FactoryCatalog.canonical(version).equals(FactoryCatalog.canonical(otherVersion));
+                && ComponentTexts.canonical(version).equals(ComponentTexts.canonical(otherVersion));
     }
 
     /** The name with type and version for messages: {@code statestore (state.redis/v1)}. */

@@ -1,15 +1,9 @@
 package dev.inlay.component;
 
+import dev.inlay.internal.support.ComponentTexts;
 import dev.inlay.annotation.InternalApi;
-import dev.inlay.internal.component.FactoryCatalog;
-import dev.inlay.internal.component.ManifestFields;
-import dev.inlay.internal.component.Resource;
-import dev.inlay.internal.component.ResourceKind;
-import dev.inlay.internal.component.ScalarText;
-import dev.inlay.internal.time.Durations;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 
@@ -90,81 +84,6 @@ public record ComponentManifest(
                 name, namespace, type, version, items, store, scopes, ignoreErrors, initTimeout, source);
     }
 
-    /**
-     * The components among these resources, in their order.
-     *
-     * @throws InvalidManifestException with the faults of all of them
-     */
-    @InternalApi
-    public static List<ComponentManifest> allOf(List<Resource> resources) {
-        List<Fault> faults = new ArrayList<>();
-        List<ComponentManifest> manifests = resources.stream()
-                .filter(resource -> resource.kind() == ResourceKind.COMPONENT)
-                .map(resource -> read(resource, faults))
-                .toList();
-        if (!faults.isEmpty()) {
-            throw new InvalidManifestException(faults);
-        }
-        return manifests;
-    }
-
-    /** Reads a component and ignores faults: fields with faults have their defaults. */
-    @InternalApi
-    public static ComponentManifest readLeniently(Resource resource) {
-        return read(resource, new ArrayList<>());
-    }
-
-    private static ComponentManifest read(Resource resource, List<Fault> faults) {
-        ManifestFields body = ManifestFields.of(resource.source(), resource.body(), faults);
-        if (!body.has("spec")) {
-            body.fault("spec", "is missing (expected: a map with type, version and metadata)");
-            return of(resource.name(), "", "", Map.of(), resource.source());
-        }
-        ManifestFields spec = body.child("spec");
-        return new ComponentManifest(
-                resource.name(),
-                resource.namespace(),
-                spec.requiredText("type", "state.redis"),
-                spec.text("version"),
-                items(spec),
-                body.child("auth").text("secretStore"),
-                resource.scopes(),
-                spec.flag("ignoreErrors"),
-                initTimeout(spec),
-                resource.source());
-    }
-
-    private static List<MetadataItem> items(ManifestFields spec) {
-        Map<String, MetadataItem> items = new LinkedHashMap<>();
-        List<MetadataItem> all = new ArrayList<>();
-        for (ManifestFields entry : spec.items("metadata")) {
-            MetadataItem item = MetadataItem.read(entry.requiredText("name", "redisHost"), entry);
-            if (!item.name().isEmpty() && items.put(item.name(), item) != null) {
-                entry.fault("name", "'" + item.name() + "' is there twice (expected: once)");
-            }
-            String fallback = item instanceof MetadataItem.SecretKeyRef ? ScalarText.of(entry.raw("value")) : "";
-            if (!fallback.isEmpty()) {
-                // As in Dapr, the value beside a reference is used if the secret is missing.
-                all.add(new MetadataItem.Value(item.name(), fallback));
-            }
-        }
-        all.addAll(items.values());
-        return all;
-    }
-
-    private static Duration initTimeout(ManifestFields spec) {
-        return spec.parsed(
-                "initTimeout",
-                text -> {
-                    Duration timeout = Durations.parseOrSeconds(text);
-                    if (timeout.isNegative() || timeout.isZero()) {
-                        throw new IllegalArgumentException("is " + text + " (expected: more than zero, as 5s)");
-                    }
-                    return timeout;
-                },
-                DEFAULT_INIT_TIMEOUT);
-    }
-
     /** Whether two manifests are equal except for their source. */
     @InternalApi
 public boolean isEquivalentTo(ComponentManifest other) {
@@ -184,7 +103,7 @@ public boolean isEquivalentTo(ComponentManifest other) {
 
     /** Whether this is a secret store. */
     public boolean isSecretStore() {
-        return FactoryCatalog.category(type).equals(SecretSource.CATEGORY);
+        return ComponentTexts.category(type).equals(SecretSource.CATEGORY);
     }
 
     /** The name with type and version for messages: {@code statestore (state.redis/v1)}. */

@@ -1,8 +1,7 @@
 package dev.inlay.component;
 
+import dev.inlay.internal.support.ComponentTexts;
 import dev.inlay.annotation.InternalApi;
-import dev.inlay.internal.encryption.AesKey;
-import dev.inlay.internal.encryption.Keyring;
 import dev.inlay.internal.text.BooleanText;
 import dev.inlay.internal.time.Durations;
 import java.time.Duration;
@@ -28,15 +27,15 @@ public final class ComponentMetadata {
     private final Map<String, String> secretNames;
     private final Set<String> defaulted;
     private final boolean isNamespaced;
-    private final Keyring applicationKeys;
+    private final @Nullable Object attachment;
 
     private ComponentMetadata(
             Map<String, String> values,
             Map<String, String> secretNames,
             Set<String> defaulted,
             boolean isNamespaced,
-            Keyring applicationKeys) {
-        this.applicationKeys = applicationKeys;
+            @Nullable Object attachment) {
+        this.attachment = attachment;
         this.defaulted = defaulted;
         this.values = values;
         this.secretNames = secretNames;
@@ -58,7 +57,7 @@ public final class ComponentMetadata {
                     .map(fault -> "metadata field '" + fault.field() + "' " + fault.problem())
                     .collect(Collectors.joining("\n")));
         }
-        return new ComponentMetadata(checked, Map.of(), defaulted, false, Keyring.NONE);
+        return new ComponentMetadata(checked, Map.of(), defaulted, false, null);
     }
 
     /** The faults that {@link #of} would report. */
@@ -141,7 +140,7 @@ public record FieldFault(
             case NUMBER -> isNumber(value);
             case DURATION -> isDuration(value);
             case BYTE_SIZE -> value.strip().matches("\\d+(\\.\\d+)?([KMGT]i?|k)?B?");
-            case AES_KEY -> AesKey.isKey(value);
+            case AES_KEY -> ComponentTexts.isAesKey(value);
         };
     }
 
@@ -241,13 +240,13 @@ public record FieldFault(
     public ComponentMetadata withSecretNames(Map<String, String> names) {
         Map<String, String> known = new TreeMap<>(String.CASE_INSENSITIVE_ORDER);
         known.putAll(names);
-        return new ComponentMetadata(values, known, defaulted, isNamespaced, applicationKeys);
+        return new ComponentMetadata(values, known, defaulted, isNamespaced, attachment);
     }
 
     /** Says whether the manifest has the template {@code {namespace}}. */
     @InternalApi
 public ComponentMetadata withNamespaced(boolean namespaced) {
-        return new ComponentMetadata(values, secretNames, defaulted, namespaced, applicationKeys);
+        return new ComponentMetadata(values, secretNames, defaulted, namespaced, attachment);
     }
 
     @InternalApi
@@ -257,8 +256,8 @@ public ComponentMetadata withApplicationKeys(Keyring keys) {
 
     /** The keys with which the runtime encrypts the values of a store whose manifest has none. */
     @InternalApi
-    public Keyring applicationKeys() {
-        return applicationKeys;
+    public @Nullable Object attachment() {
+        return attachment;
     }
 
     /** Whether the manifest has the template {@code {namespace}}. The topics of such a broker belong to the namespace. */

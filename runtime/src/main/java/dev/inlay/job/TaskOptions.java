@@ -1,11 +1,10 @@
 package dev.inlay.job;
 
+import dev.inlay.internal.support.TaskLabels;
+import dev.inlay.internal.support.Engine;
 import dev.inlay.annotation.InternalApi;
-import dev.inlay.internal.job.control.TaskText;
-import dev.inlay.internal.schedule.TriggerTimes;
 import java.time.Duration;
 import java.time.Instant;
-import java.time.ZoneOffset;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
@@ -82,7 +81,7 @@ public final class TaskOptions {
      * @return the new options
      */
     public TaskOptions withLabel(String label) {
-        String stored = TaskText.stored(Objects.requireNonNull(label, "the label of a task is null"));
+        String stored = TaskLabels.stored(Objects.requireNonNull(label, "the label of a task is null"));
         if (stored.isEmpty()) {
             throw new IllegalArgumentException(
                     "the label of a task is blank (expected: a text, as 'Mail for order 4711')");
@@ -134,8 +133,7 @@ public JobOptions schedule() {
      * @return the due time, which can be in the past
      */
     public Instant dueTime(Instant enqueued) {
-        return Objects.requireNonNull(TriggerTimes.of(null, schedule.dueTime(), null, null, enqueued, ZoneOffset.UTC)
-                .first());
+        return Engine.get().dueTime(schedule.dueTime(), enqueued);
     }
 
     /** {@return the key against duplicates, or {@code null} if there is none} */

@@ -1,6 +1,6 @@
 package dev.inlay.pubsub;
 
-import dev.inlay.internal.pubsub.EventEnvelope;
+import dev.inlay.internal.support.EventMetadata;
 import dev.inlay.internal.time.Durations;
 import java.time.Duration;
 import java.util.Map;
@@ -29,7 +29,7 @@ public record BrokerMessage(String topic, byte[] data, Map<String, String> metad
      * @throws NumberFormatException if {@code ttlInSeconds} is no whole number. The runtime has checked what applications publish.
      */
     public @Nullable Duration timeToLive() {
-        String seconds = metadata.get(EventEnvelope.TTL);
+        String seconds = metadata.get(EventMetadata.TTL);
         return seconds == null ? null : Durations.boundedTtl(Duration.ofSeconds(Long.parseLong(seconds.strip())));
     }
 

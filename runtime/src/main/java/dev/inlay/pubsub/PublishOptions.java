@@ -1,6 +1,6 @@
 package dev.inlay.pubsub;
 
-import dev.inlay.internal.pubsub.EventEnvelope;
+import dev.inlay.internal.support.EventMetadata;
 import dev.inlay.internal.time.Durations;
 import java.time.Duration;
 import java.util.Map;
@@ -90,7 +90,7 @@ public record PublishOptions(String contentType, Map<String, String> metadata, b
      */
     public PublishOptions withTimeToLive(Duration time) {
         return withMetadata(
-                EventEnvelope.TTL,
+                EventMetadata.TTL,
                 Long.toString(Durations.boundedTtl(time).plusNanos(999_999_999).toSeconds()));
     }
 
@@ -101,6 +101,6 @@ public record PublishOptions(String contentType, Map<String, String> metadata, b
      * @return the new options
      */
     public PublishOptions withoutCloudEvent() {
-        return withMetadata(EventEnvelope.RAW_PAYLOAD, "true");
+        return withMetadata(EventMetadata.RAW_PAYLOAD, "true");
     }
 }

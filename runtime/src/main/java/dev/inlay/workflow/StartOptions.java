@@ -1,6 +1,5 @@
 package dev.inlay.workflow;
 
-import dev.inlay.internal.workflow.core.QueueRoute;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.HashMap;
@@ -14,6 +13,9 @@ import org.jspecify.annotations.Nullable;
  * option returns a copy.
  */
 public final class StartOptions {
+
+    /** The highest priority in a queue. */
+    public static final int MAX_PRIORITY = 100;
 
     /** The name of the tag in which {@link #queueKey} stores its key. */
     public static final String QUEUE_KEY = "inlay.queue-key";
@@ -133,9 +135,9 @@ public final class StartOptions {
      * @throws IllegalArgumentException if the priority is out of range
      */
     public StartOptions priority(int priority) {
-        if (priority < 0 || priority > QueueRoute.MAX_PRIORITY) {
+        if (priority < 0 || priority > MAX_PRIORITY) {
             throw new IllegalArgumentException(
-                    "the priority is " + priority + " (expected: 0 to " + QueueRoute.MAX_PRIORITY + ")");
+                    "the priority is " + priority + " (expected: 0 to " + MAX_PRIORITY + ")");
         }
         return tag(QUEUE_PRIORITY, Integer.toString(priority));
     }

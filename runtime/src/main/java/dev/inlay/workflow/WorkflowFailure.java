@@ -1,6 +1,6 @@
 package dev.inlay.workflow;
 
-import dev.inlay.internal.workflow.typed.Failures;
+import dev.inlay.internal.support.Engine;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -64,6 +64,6 @@ public class WorkflowFailure extends RuntimeException {
      *     application
      */
     public boolean is(Class<? extends Throwable> exception) {
-        return Failures.is(type(), exception);
+        return Engine.get().isFailureOf(type(), exception);
     }
 }

@@ -1,5 +1,6 @@
 package dev.inlay.component;
 
+import dev.inlay.internal.component.ComponentResources;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
@@ -14,7 +15,7 @@ class ComponentManifestTests {
 
     private static ComponentManifest read(String spec) {
         Map<String, Object> body = new Yaml().load("spec: " + spec);
-        return ComponentManifest.allOf(List.of(
+        return ComponentResources.allOf(List.of(
                         new Resource(ResourceKind.COMPONENT, "c", "", List.of(), body, ResourceSource.of("c.yaml"))))
                 .get(0);
     }

@@ -1,6 +1,6 @@
 package dev.inlay.sidecar;
 
-import dev.inlay.InlayRuntime;
+import dev.inlay.internal.boot.ManagedRuntime;
 import dev.inlay.RuntimeOptions;
 import dev.inlay.codec.JsonCodec;
 import dev.inlay.component.ComponentManifest;
@@ -42,7 +42,7 @@ import reactor.netty.resources.LoopResources;
  */
 record SidecarParts(
         LoopResources loops,
-        InlayRuntime runtime,
+        ManagedRuntime runtime,
         ApiBackend backend,
         ApiServers heads,
         @Nullable AppConnection application,
@@ -89,7 +89,7 @@ record SidecarParts(
         ApiConfiguration configuration = ApiConfiguration.of(withManifests(builder, options, context), environment);
         LoopResources loops = LoopResources.create("inlay");
         Observability observability = Observability.of(options, configuration, environment, loops, time);
-        InlayRuntime runtime = builder.network(GrpcNetwork.of(builder).withLoops(loops))
+        ManagedRuntime runtime = builder.network(GrpcNetwork.of(builder).withLoops(loops))
                 .telemetry(observability.telemetry())
                 .metrics(observability.metrics())
                 .build();

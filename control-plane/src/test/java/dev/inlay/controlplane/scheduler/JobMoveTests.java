@@ -1,9 +1,9 @@
 package dev.inlay.controlplane.scheduler;
 
+import dev.inlay.internal.boot.ManagedRuntime;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import dev.inlay.InlayRuntime;
 import dev.inlay.RuntimeOptions;
 import dev.inlay.actor.ActorKey;
 import dev.inlay.component.ComponentManifest;
@@ -74,7 +74,7 @@ class JobMoveTests {
     private final int port = FreePorts.find();
     private final LoopResources loops = LoopResources.create("test", 1, 2, true);
     private final DurableStore store = new DurableStore();
-    private final List<InlayRuntime> runtimes = new ArrayList<>();
+    private final List<ManagedRuntime> runtimes = new ArrayList<>();
     private Path file;
     private SchedulerServer scheduler;
 
@@ -110,20 +110,20 @@ class JobMoveTests {
         loops.dispose();
     }
 
-    private static void stop(InlayRuntime runtime) {
+    private static void stop(ManagedRuntime runtime) {
         runtime.stop().block(LIMIT);
     }
 
-    private InlayRuntime alone() {
+    private ManagedRuntime alone() {
         return start("shop", "local", null);
     }
 
-    private InlayRuntime withScheduler() {
+    private ManagedRuntime withScheduler() {
         return start("shop", "127.0.0.1:" + port, file.toString());
     }
 
-    private InlayRuntime start(String appId, String address, @Nullable String database) {
-        InlayRuntime runtime = new RuntimeBuilder(RuntimeOptions.of(appId).withHostAddress("127.0.0.1"))
+    private ManagedRuntime start(String appId, String address, @Nullable String database) {
+        ManagedRuntime runtime = new RuntimeBuilder(RuntimeOptions.of(appId).withHostAddress("127.0.0.1"))
                 .withoutSecondInstanceProbe()
                 .factories(List.of(store))
                 .component(ComponentManifest.of(
@@ -145,34 +145,34 @@ class JobMoveTests {
         return runtime;
     }
 
-    private static void schedule(InlayRuntime runtime, String... names) {
+    private static void schedule(ManagedRuntime runtime, String... names) {
         for (String name : names) {
             JobSpec job = new JobSpec(new JobKey(JobTarget.APPLICATION, name), null, "1h", null, null, DATA, null);
             runtime.client(RawJobClient.class).schedule(job, false).block(LIMIT);
         }
     }
 
-    private static List<JobSpec> jobs(InlayRuntime runtime) {
+    private static List<JobSpec> jobs(ManagedRuntime runtime) {
         return Objects.requireNonNull(
                 runtime.client(RawJobClient.class).list().collectList().block(LIMIT));
     }
 
-    private static List<String> names(InlayRuntime runtime) {
+    private static List<String> names(ManagedRuntime runtime) {
         return jobs(runtime).stream().map(job -> job.key().name()).sorted().toList();
     }
 
-    private static void remind(InlayRuntime runtime, JobTarget actor) {
+    private static void remind(ManagedRuntime runtime, JobTarget actor) {
         JobSpec reminder = new JobSpec(new JobKey(actor, "expire"), null, "30m", null, null, DATA, POLICY);
         runtime.client(RawActorClient.class).createReminder(reminder, true).block(LIMIT);
     }
 
-    private static JobSpec reminder(InlayRuntime runtime) {
+    private static JobSpec reminder(ManagedRuntime runtime) {
         return Objects.requireNonNull(runtime.client(RawActorClient.class)
                 .getReminder(new ActorKey("Cart", "42"), "expire")
                 .block(LIMIT));
     }
 
-    private static @Nullable String epoch(InlayRuntime runtime) {
+    private static @Nullable String epoch(ManagedRuntime runtime) {
         return runtime.client(RawActorClient.class).reminderEpoch().block(LIMIT);
     }
 
@@ -199,7 +199,7 @@ class JobMoveTests {
     }
 
     /** Has five triggers, of which the first is due at once. */
-    private static void scheduleReport(InlayRuntime runtime, Instant first) {
+    private static void scheduleReport(ManagedRuntime runtime, Instant first) {
         JobSpec job = new JobSpec(
                 new JobKey(JobTarget.APPLICATION, "report"), "@every 1h", first.toString(), "30h", 5, DATA, POLICY);
         runtime.client(RawJobClient.class).schedule(job, false).block(LIMIT);
@@ -216,7 +216,7 @@ class JobMoveTests {
                 POLICY);
     }
 
-    private static void assertReminderKeepsItsTime(InlayRuntime runtime, Instant from, Instant to) {
+    private static void assertReminderKeepsItsTime(ManagedRuntime runtime, Instant from, Instant to) {
         JobSpec moved = reminder(runtime);
         assertThat(Instant.parse(moved.dueTime()).minus(Duration.ofMinutes(30))).isBetween(from, to);
         assertThat(moved.data()).isEqualTo(DATA);
@@ -226,14 +226,14 @@ class JobMoveTests {
     @Test
     void jobsAndRemindersMoveToTheSchedulerWithTheirProgress() {
         Instant first = Instant.now().truncatedTo(ChronoUnit.SECONDS);
-        InlayRuntime before = alone();
+        ManagedRuntime before = alone();
         scheduleReport(before, first);
         remind(before, CART);
         Instant created = Instant.now();
         await().atMost(LIMIT).until(() -> stored(JOBS + "app||report").contains("\"triggered\":1"));
         stop(before);
 
-        InlayRuntime after = withScheduler();
+        ManagedRuntime after = withScheduler();
 
         assertThat(jobs(after)).containsExactly(restOfReport(first));
         assertReminderKeepsItsTime(after, first, created);
@@ -244,8 +244,8 @@ class JobMoveTests {
     @Test
     void theyMoveBackWithTheirProgressAfterTheSchedulerHasEnded() throws SQLException {
         Instant first = Instant.now().truncatedTo(ChronoUnit.SECONDS);
-        InlayRuntime before = withScheduler();
-        InlayRuntime other = start("other", "127.0.0.1:" + port, file.toString());
+        ManagedRuntime before = withScheduler();
+        ManagedRuntime other = start("other", "127.0.0.1:" + port, file.toString());
         scheduleReport(before, first);
         remind(before, CART);
         Instant created = Instant.now();
@@ -256,7 +256,7 @@ class JobMoveTests {
         stop(other);
         scheduler.stop();
 
-        InlayRuntime after = alone();
+        ManagedRuntime after = alone();
 
         assertThat(jobs(after)).containsExactly(restOfReport(first));
         assertReminderKeepsItsTime(after, first, created);
@@ -269,11 +269,11 @@ class JobMoveTests {
 
     @Test
     void aMoveToTheSchedulerThatIsInterruptedIsFinishedByTheNextStart() throws SQLException {
-        InlayRuntime before = alone();
+        ManagedRuntime before = alone();
         schedule(before, "a", "b", "c");
         stop(before);
         store.failing = StoreDelete.class::isInstance;
-        InlayRuntime interrupted = withScheduler();
+        ManagedRuntime interrupted = withScheduler();
         assertThat(names(interrupted)).hasSize(1);
         stop(interrupted);
         assertThat(inStore()).hasSize(3);
@@ -286,11 +286,11 @@ class JobMoveTests {
 
     @Test
     void aMoveBackThatIsInterruptedIsFinishedByTheNextStart() throws SQLException {
-        InlayRuntime before = withScheduler();
+        ManagedRuntime before = withScheduler();
         schedule(before, "a", "b", "c");
         stop(before);
         store.failing = operation -> operation.key().equals(JOBS + "app||b");
-        InlayRuntime interrupted = alone();
+        ManagedRuntime interrupted = alone();
         assertThat(names(interrupted)).containsExactly("a");
         stop(interrupted);
         assertThat(inFile()).isEqualTo(2);
@@ -302,15 +302,15 @@ class JobMoveTests {
 
     @Test
     void anInstanceThatKeepsItsJobsItselfKeepsThemUntilItStops() {
-        InlayRuntime earlier = alone();
+        ManagedRuntime earlier = alone();
         schedule(earlier, "a");
         stop(earlier);
         // As after an upgrade.
         store.values.remove(RECORD);
-        InlayRuntime running = alone();
+        ManagedRuntime running = alone();
         assertThat(names(running)).containsExactly("a");
 
-        InlayRuntime next = withScheduler();
+        ManagedRuntime next = withScheduler();
         assertThat(names(next)).isEmpty();
         assertThat(inStore()).hasSize(1);
 
@@ -320,13 +320,13 @@ class JobMoveTests {
 
     @Test
     void instancesWithTheSchedulerKeepTheirJobsUntilTheLastOneStops() throws SQLException {
-        InlayRuntime first = withScheduler();
+        ManagedRuntime first = withScheduler();
         schedule(first, "a");
-        InlayRuntime second = withScheduler();
+        ManagedRuntime second = withScheduler();
         assertThat(names(second)).containsExactly("a");
         stop(first);
 
-        InlayRuntime next = alone();
+        ManagedRuntime next = alone();
         assertThat(names(next)).isEmpty();
         assertThat(inFile()).isOne();
 
@@ -337,7 +337,7 @@ class JobMoveTests {
 
     @Test
     void anInstanceThatWasKilledDoesNotKeepItsJobs() {
-        InlayRuntime killed = withScheduler();
+        ManagedRuntime killed = withScheduler();
         schedule(killed, "a");
         // Its process id now belongs to a later process.
         String record = stored(RECORD).replaceAll("\"started\":\\d+", "\"started\":1");
@@ -349,11 +349,11 @@ class JobMoveTests {
 
     @Test
     void jobsThatCannotBeMovedStayAndBeginANewEpoch() throws SQLException {
-        InlayRuntime before = start("shop", "127.0.0.1:" + port, null);
+        ManagedRuntime before = start("shop", "127.0.0.1:" + port, null);
         schedule(before, "a");
         stop(before);
 
-        InlayRuntime after = alone();
+        ManagedRuntime after = alone();
         String epoch = epoch(after);
         assertThat(names(after)).isEmpty();
         stop(after);
@@ -364,7 +364,7 @@ class JobMoveTests {
 
     @Test
     void aFileOfALaterReleaseIsLeftAsItIs() throws SQLException {
-        InlayRuntime before = withScheduler();
+        ManagedRuntime before = withScheduler();
         schedule(before, "a");
         stop(before);
         scheduler.stop();
@@ -377,7 +377,7 @@ class JobMoveTests {
 
     @Test
     void theSameSchedulerUnderAnotherNameLosesNoJob() {
-        InlayRuntime before = withScheduler();
+        ManagedRuntime before = withScheduler();
         schedule(before, "a");
         stop(before);
 

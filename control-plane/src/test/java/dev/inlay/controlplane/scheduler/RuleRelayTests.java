@@ -1,11 +1,11 @@
 package dev.inlay.controlplane.scheduler;
 
+import dev.inlay.internal.boot.ManagedRuntime;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatNoException;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
-import dev.inlay.InlayRuntime;
 import dev.inlay.RuntimeOptions;
 import dev.inlay.component.AppIdentity;
 import dev.inlay.internal.app.AppHealth;
@@ -134,8 +134,8 @@ class RuleRelayTests implements ClientInterceptor {
         });
     }
 
-    private InlayRuntime runtime(String... matches) {
-        InlayRuntime runtime = new RuntimeBuilder(RuntimeOptions.of(appId).withHostAddress("127.0.0.1"))
+    private ManagedRuntime runtime(String... matches) {
+        ManagedRuntime runtime = new RuntimeBuilder(RuntimeOptions.of(appId).withHostAddress("127.0.0.1"))
                 .scheduler(ServiceAddresses.parse("127.0.0.1:" + shared.port()))
                 .build();
         cleanup.push(() -> runtime.stop().block(LIMIT));
@@ -155,13 +155,13 @@ class RuleRelayTests implements ClientInterceptor {
     }
 
     /** Throws if the broker would deliver the event again. */
-    private static void deliver(InlayRuntime runtime, String event) {
+    private static void deliver(ManagedRuntime runtime, String event) {
         runtime.client(TopicRegistry.class).direct().blocking().publish("pubsub", "orders", event);
     }
 
     @Test
     void anOldInstanceHandsBackTheEventsOfANewListenerWhileTheNewInstanceRuns() {
-        InlayRuntime old = runtime(PAID);
+        ManagedRuntime old = runtime(PAID);
 
         runtime(PAID, REFUNDED);
         eventually().untilAsserted(() -> assertThatThrownBy(() -> deliver(old, "refunded"))

@@ -1,10 +1,10 @@
 package dev.inlay.internal.actor;
 
+import dev.inlay.internal.boot.ManagedRuntime;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
-import dev.inlay.InlayRuntime;
 import dev.inlay.RuntimeOptions;
 import dev.inlay.app.NoResponseException;
 import dev.inlay.codec.JsonCodec;
@@ -66,7 +66,7 @@ class UnreachableApplicationTests implements AppChannel {
     private static final Duration LIMIT = Duration.ofSeconds(30);
 
     private final VirtualTimeScheduler clock = VirtualTimeScheduler.create();
-    private final InlayRuntime runtime = new RuntimeBuilder(
+    private final ManagedRuntime runtime = new RuntimeBuilder(
                     RuntimeOptions.of("shop").withHostAddress("127.0.0.1"))
             .time(TimeSource.of(clock))
             .factories(List.of(new SharedStateStore()))

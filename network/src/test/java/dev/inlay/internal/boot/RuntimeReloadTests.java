@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 import static org.awaitility.Awaitility.await;
 
 import ch.qos.logback.classic.Level;
-import dev.inlay.InlayRuntime;
 import dev.inlay.RuntimeOptions;
 import dev.inlay.component.AppIdentity;
 import dev.inlay.component.Component;
@@ -86,7 +85,7 @@ class RuntimeReloadTests implements ReloadListener, ComponentFactory {
     private final List<ResourceChange> restarts = new CopyOnWriteArrayList<>();
     private final List<Throwable> failures = new CopyOnWriteArrayList<>();
     private final List<DisposableServer> servers = new CopyOnWriteArrayList<>();
-    private @Nullable InlayRuntime runtime;
+    private @Nullable ManagedRuntime runtime;
 
     @TempDir
     Path folder;
@@ -101,7 +100,7 @@ class RuntimeReloadTests implements ReloadListener, ComponentFactory {
 
     @Test
     void componentsAreAddedAndRemovedAtRuntime() throws IOException {
-        InlayRuntime running = start();
+        ManagedRuntime running = start();
 
         write("a.yaml", COMPONENT.formatted("a"));
         awaitComponents(running, "a (parts.test/v1)");
@@ -113,7 +112,7 @@ class RuntimeReloadTests implements ReloadListener, ComponentFactory {
     void aNonBlockingThreadStopsTheWatchingOfFolders() throws IOException {
         Set<Thread> others = watchers();
         // Without regular comparisons, only the watcher can report the file.
-        InlayRuntime running = start(describe().hotReload(this, Duration.ofDays(1)));
+        ManagedRuntime running = start(describe().hotReload(this, Duration.ofDays(1)));
         for (String name : List.of("a", "b")) {
             write("a.yaml", COMPONENT.formatted(name));
             awaitComponents(running, name + " (parts.test/v1)");
@@ -156,7 +155,7 @@ class RuntimeReloadTests implements ReloadListener, ComponentFactory {
     void aManifestReplacesADefaultComponentUntilItIsDeleted() throws IOException {
         ComponentManifest byDefault =
                 ComponentManifest.of("a", "parts.test", "v2", Map.of(), ResourceSource.of("the default"));
-        InlayRuntime running = start(byDefault);
+        ManagedRuntime running = start(byDefault);
         awaitComponents(running, "a (parts.test/v2)");
 
         write("a.yaml", COMPONENT.formatted("a"));
@@ -167,7 +166,7 @@ class RuntimeReloadTests implements ReloadListener, ComponentFactory {
 
     @Test
     void validPoliciesAreAddedAndRemovedWithTheirFiles() throws IOException {
-        InlayRuntime running = start();
+        ManagedRuntime running = start();
 
         write("policies.yaml", POLICIES.formatted("soon"));
         write("a.yaml", COMPONENT.formatted("a"));
@@ -183,7 +182,7 @@ class RuntimeReloadTests implements ReloadListener, ComponentFactory {
         assertThat(restarts).isEmpty();
     }
 
-    private static void awaitPolicies(InlayRuntime running, String... names) {
+    private static void awaitPolicies(ManagedRuntime running, String... names) {
         await().atMost(LIMIT)
                 .untilAsserted(
                         () -> assertThat(metadata(running).resiliencies()).containsExactly(names));
@@ -192,7 +191,7 @@ class RuntimeReloadTests implements ReloadListener, ComponentFactory {
     @Test
     void aComponentKeepsRunningIfItsManifestBecomesInvalidAndTheFaultIsReported() throws IOException {
         write("a.yaml", COMPONENT.formatted("a"));
-        InlayRuntime running = start();
+        ManagedRuntime running = start();
 
         write("a.yaml", COMPONENT.formatted("a").replace("parts.test", "parts.tset"));
         write("b.yaml", COMPONENT.formatted("b"));
@@ -216,7 +215,7 @@ class RuntimeReloadTests implements ReloadListener, ComponentFactory {
     @Test
     void aComponentWithIgnoreErrorsIsClosedIfItsManifestBecomesInvalid() throws IOException {
         write("a.yaml", COMPONENT.formatted("a"));
-        InlayRuntime running = start();
+        ManagedRuntime running = start();
 
         write("a.yaml", IGNORED.formatted("a"));
 
@@ -233,7 +232,7 @@ class RuntimeReloadTests implements ReloadListener, ComponentFactory {
     @Test
     void anInvalidConfigurationIsNotAppliedAndDoesNotBlockOtherChanges() throws IOException {
         write("z.yaml", CONFIGURATION.replace("name: config", "name: other").formatted("features: []"));
-        InlayRuntime running = start();
+        ManagedRuntime running = start();
 
         write("config.yaml", CONFIGURATION.formatted("tracing: {otel: {endpointAddress: here, protocol: post}}"));
         write("a.yaml", COMPONENT.formatted("a"));
@@ -255,7 +254,7 @@ class RuntimeReloadTests implements ReloadListener, ComponentFactory {
                         "property", "parts.tset", "v1", Map.of(), ResourceSource.of("inlay.components.property"))
                 .withIgnoreErrors(true);
 
-        InlayRuntime running = start(describe().component(property));
+        ManagedRuntime running = start(describe().component(property));
 
         assertThat(metadata(running).components())
                 .extracting(RuntimeMetadata.LoadedComponent::name)
@@ -273,7 +272,7 @@ class RuntimeReloadTests implements ReloadListener, ComponentFactory {
         write("policies.yaml", POLICIES.formatted("5s"));
         write("wrong.yaml", POLICIES.formatted("soon").replace("name: policies", "name: wrong"));
 
-        try (LogLines lines = new LogLines(InlayRuntime.class)) {
+        try (LogLines lines = new LogLines(ManagedRuntime.class)) {
             start();
             assertThat(lines.at(Level.INFO)).contains("Resiliency policies in use: policies");
         }
@@ -281,7 +280,7 @@ class RuntimeReloadTests implements ReloadListener, ComponentFactory {
 
     @Test
     void changedEndpointsAreApplied() throws IOException {
-        InlayRuntime running = start();
+        ManagedRuntime running = start();
         int first = server(Mono.just("first"));
         int second = server(Mono.just("second"));
 
@@ -306,7 +305,7 @@ class RuntimeReloadTests implements ReloadListener, ComponentFactory {
     void changedPoliciesAreApplied() throws IOException {
         write("web.yaml", ENDPOINT.formatted(server(Mono.never())));
         write("policies.yaml", WEB_TIMEOUT.formatted("100ms"));
-        InlayRuntime running = start();
+        ManagedRuntime running = start();
         assertThatExceptionOfType(InlayException.class)
                 .isThrownBy(() -> call(running))
                 .withMessageContaining("100ms");
@@ -332,11 +331,11 @@ class RuntimeReloadTests implements ReloadListener, ComponentFactory {
         return server.port();
     }
 
-    private static RuntimeMetadata metadata(InlayRuntime running) {
+    private static RuntimeMetadata metadata(ManagedRuntime running) {
         return running.api(() -> {}).metadata().get();
     }
 
-    private static @Nullable String call(InlayRuntime running) {
+    private static @Nullable String call(ManagedRuntime running) {
         return running.invoke().get("web", "hello", String.class).block(LIMIT);
     }
 
@@ -367,20 +366,20 @@ class RuntimeReloadTests implements ReloadListener, ComponentFactory {
                 .hotReload(this, OFTEN);
     }
 
-    private InlayRuntime start(ComponentManifest... defaults) {
+    private ManagedRuntime start(ComponentManifest... defaults) {
         RuntimeBuilder builder = describe();
         List.of(defaults).forEach(builder::defaultComponent);
         return start(builder);
     }
 
-    private InlayRuntime start(RuntimeBuilder builder) {
-        InlayRuntime built = builder.build();
+    private ManagedRuntime start(RuntimeBuilder builder) {
+        ManagedRuntime built = builder.build();
         runtime = built;
         built.start().block(LIMIT);
         return built;
     }
 
-    private static void awaitComponents(InlayRuntime running, String... expected) {
+    private static void awaitComponents(ManagedRuntime running, String... expected) {
         await().atMost(LIMIT)
                 .untilAsserted(() -> assertThat(running.components())
                         .extracting(ComponentStatus::displayName)

@@ -1,10 +1,10 @@
 package dev.inlay.internal.endpoint;
 
+import dev.inlay.internal.boot.ManagedRuntime;
 import static dev.inlay.internal.endpoint.ApiServerFixture.LIMIT;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.inlay.InlayRuntime;
 import dev.inlay.RuntimeOptions;
 import dev.inlay.internal.app.AppHealth;
 import dev.inlay.internal.boot.RuntimeBuilder;
@@ -39,7 +39,7 @@ import reactor.test.scheduler.VirtualTimeScheduler;
 class FailedTriggerEndpointsTests {
 
     private final VirtualTimeScheduler clock = VirtualTimeScheduler.create();
-    private final InlayRuntime runtime = JobStores.withStore(
+    private final ManagedRuntime runtime = JobStores.withStore(
                     new RuntimeBuilder(RuntimeOptions.of("shop").withHostAddress("127.0.0.1")))
             .time(TimeSource.of(clock))
             .build();

@@ -1,5 +1,6 @@
 package dev.inlay.internal.workflow;
 
+import dev.inlay.internal.boot.ManagedRuntime;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -8,7 +9,6 @@ import com.google.protobuf.InvalidProtocolBufferException;
 import com.google.protobuf.Message;
 import com.google.protobuf.UnknownFieldSet;
 import com.google.protobuf.util.JsonFormat;
-import dev.inlay.InlayRuntime;
 import dev.inlay.RuntimeOptions;
 import dev.inlay.component.ComponentManifest;
 import dev.inlay.component.ResourceSource;
@@ -76,7 +76,7 @@ class WorkflowAdminApiTests {
             "Cancellable",
             flow -> flow.event("inlay.cancel"));
 
-    private final InlayRuntime runtime = new RuntimeBuilder(
+    private final ManagedRuntime runtime = new RuntimeBuilder(
                     RuntimeOptions.of("shop").withHostAddress("127.0.0.1"))
             .withoutSecondInstanceProbe()
             .factories(List.of(new SharedStateStore()))

@@ -1,11 +1,9 @@
 package dev.inlay.spring;
 
 import dev.inlay.annotation.InternalApi;
-import dev.inlay.internal.sql.SqlProduct;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 import org.springframework.boot.context.properties.bind.DefaultValue;
-import org.springframework.core.env.Environment;
 
 /**
  * Settings of the start.
@@ -25,33 +23,6 @@ public record StartProperties(
     @InternalApi
     public Port effectivePort(boolean isClusterMember) {
         return Objects.requireNonNullElse(port, isClusterMember ? Port.WHEN_NEEDED : Port.ALWAYS);
-    }
-
-    /** A guess, for savings that must be decided before the properties are bound. */
-    @InternalApi
-public static boolean mayKeepPortClosed(Environment environment) {
-        try {
-            String port = environment.getProperty("inlay.start.port");
-            return (port == null ? mayHaveCluster(environment) : !port.strip().equalsIgnoreCase("always"))
-                    || "database".equalsIgnoreCase(environment.getProperty("inlay.cluster.calls"));
-        } catch (IllegalArgumentException unresolvedPlaceholder) {
-            // A source that Spring reads later may have its value.
-            return false;
-        }
-    }
-
-    /** The same kind of guess. */
-    @InternalApi
-public static boolean mayHaveCluster(Environment environment) {
-        try {
-            String store = environment.getProperty("inlay.cluster.store");
-            String url = environment.getProperty("spring.datasource.url", "");
-            return store == null
-                    ? SqlProduct.POSTGRESQL.hasUrl(url) || SqlProduct.MYSQL.hasUrl(url)
-                    : !store.equalsIgnoreCase("none");
-        } catch (IllegalArgumentException unresolvedPlaceholder) {
-            return true;
-        }
     }
 
     /** When the port for calls from other instances opens. */

@@ -26,8 +26,6 @@ public record ActorType(
     /** Dapr's default. */
     public static final Duration DEFAULT_DRAIN_TIMEOUT = Duration.ofSeconds(2);
 
-    /** Dapr's default for reentrant actors. */
-    public static final int DEFAULT_MAX_CALL_DEPTH = 32;
 
     public ActorType {
         if (callTimeout != null && callTimeout.isNegative()) {

@@ -1,5 +1,6 @@
 package dev.inlay.internal.actor;
 
+import dev.inlay.actor.Actor;
 import dev.inlay.internal.app.AppConfiguration;
 import dev.inlay.internal.app.AppConfiguration.ActorSettings;
 import dev.inlay.internal.app.AppConfiguration.EntitySettings;
@@ -89,7 +90,7 @@ final class HostedTypes {
             return 0;
         }
         Integer depth = reentrancy.maxStackDepth();
-        return depth == null ? ActorType.DEFAULT_MAX_CALL_DEPTH : depth;
+        return depth == null ? Actor.DEFAULT_MAX_CALL_DEPTH : depth;
     }
 
     private static Duration duration(String entity, String text, Duration defaultValue) {

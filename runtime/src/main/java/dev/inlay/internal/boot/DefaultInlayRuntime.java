@@ -2,7 +2,6 @@ package dev.inlay.internal.boot;
 
 import dev.inlay.internal.component.Manifests;
 import dev.inlay.invoke.InvokeClient;
-import dev.inlay.InlayRuntime;
 import dev.inlay.RuntimeOptions;
 import dev.inlay.component.AppIdentity;
 import dev.inlay.component.ComponentStatus;
@@ -65,7 +64,7 @@ import reactor.core.scheduler.Schedulers;
  * <p>Invariants: components and clients exist from the beginning. The internal port is open only between {@link #serve}
  * and {@link #stopServing}.
  */
-final class DefaultInlayRuntime implements InlayRuntime {
+final class DefaultInlayRuntime implements ManagedRuntime {
 
     private final RuntimeOptions options;
     private final ComponentRegistry registry;
@@ -404,6 +403,8 @@ final class DefaultInlayRuntime implements InlayRuntime {
     public <T> T client(Class<T> type) {
         if (type == InvokeClient.class && !hasNetwork) {
             throw MissingModuleException.network("Service invocation");
+        } else if (type == ManagedRuntime.class) {
+            return type.cast(this);
         } else if (type == Manifests.class) {
             return type.cast(plan.manifests());
         }

@@ -1,6 +1,5 @@
 package dev.inlay.internal.boot;
 
-import dev.inlay.InlayRuntime;
 import dev.inlay.InlayRuntimes;
 import dev.inlay.RuntimeOptions;
 import dev.inlay.codec.JsonCodec;
@@ -426,7 +425,7 @@ public final class RuntimeBuilder extends InlayRuntimes.Builder {
     }
 
     @Override
-    public InlayRuntime build() {
+    public ManagedRuntime build() {
         return DefaultInlayRuntime.of(this);
     }
 }

@@ -1,5 +1,6 @@
 package dev.inlay.internal.boot;
 
+import dev.inlay.internal.component.ComponentResources;
 import dev.inlay.component.ComponentManifest;
 import dev.inlay.component.Fault;
 import dev.inlay.component.InvalidManifestException;
@@ -116,7 +117,7 @@ record RuntimePlan(
 
     private static ComponentManifests componentManifests(
             RuntimeBuilder builder, List<Resource> resources, @Nullable ComponentManifest nameResolver) {
-        List<ComponentManifest> all = new ArrayList<>(ComponentManifest.allOf(resources));
+        List<ComponentManifest> all = new ArrayList<>(ComponentResources.allOf(resources));
         all.addAll(builder.components);
         if (builder.cluster != null) {
             all.add(builder.cluster.store());

@@ -1,5 +1,6 @@
 package dev.inlay.internal.boot;
 
+import dev.inlay.internal.component.ComponentResources;
 import dev.inlay.component.Component;
 import dev.inlay.component.ComponentManifest;
 import dev.inlay.component.Fault;
@@ -57,7 +58,7 @@ public final class StandaloneStore {
                 needed.values().stream().flatMap(List::stream).toList()));
         this.policies = policies(builder, manifests);
         this.names = Stream.concat(
-                        manifests.resources(ResourceKind.COMPONENT).stream().map(ComponentManifest::readLeniently),
+                        manifests.resources(ResourceKind.COMPONENT).stream().map(ComponentResources::readLeniently),
                         builder.components.stream())
                 .map(ComponentManifest::displayName)
                 .toList();
@@ -67,7 +68,7 @@ public final class StandaloneStore {
         if (needed.containsKey(name)) {
             return;
         }
-        List<ComponentManifest> found = new ArrayList<>(ComponentManifest.allOf(manifests.resources().stream()
+        List<ComponentManifest> found = new ArrayList<>(ComponentResources.allOf(manifests.resources().stream()
                 .filter(resource -> resource.name().equals(name))
                 .toList()));
         builder.components.stream().filter(each -> each.name().equals(name)).forEach(found::add);

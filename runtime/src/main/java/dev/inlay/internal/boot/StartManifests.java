@@ -1,5 +1,6 @@
 package dev.inlay.internal.boot;
 
+import dev.inlay.internal.component.ComponentResources;
 import dev.inlay.InlayRuntime;
 import dev.inlay.component.ComponentManifest;
 import dev.inlay.component.Fault;
@@ -93,7 +94,7 @@ final class StartManifests {
         List<ComponentManifest> configured = new ArrayList<>(builder.components);
         usable.usable()
                 .resources(ResourceKind.COMPONENT)
-                .forEach(resource -> configured.add(ComponentManifest.readLeniently(resource)));
+                .forEach(resource -> configured.add(ComponentResources.readLeniently(resource)));
         for (ComponentManifest component : defaults) {
             // Most applications configure none, and their start need not load the classes of the search.
             String similar = configured.isEmpty() ? null : similarName(component, configured);
@@ -149,7 +150,7 @@ final class StartManifests {
             List<Fault> own = faultsOf(resource.source(), e);
             others.removeAll(own);
             if (first == e && !own.isEmpty() && !resource.ignoresErrors()) {
-                first = InvalidComponent.of(ComponentManifest.readLeniently(resource), own)
+                first = InvalidComponent.of(ComponentResources.readLeniently(resource), own)
                         .failure();
             }
         }

@@ -1,6 +1,5 @@
 package dev.inlay.internal.boot;
 
-import dev.inlay.InlayRuntime;
 import dev.inlay.internal.access.AccessControl;
 import dev.inlay.internal.cluster.Cluster;
 import dev.inlay.internal.cluster.ClusterSettings;
@@ -147,7 +146,7 @@ sealed interface Topology permits StandaloneTopology, FormerMemberTopology, Clus
     /** Lets this instance and the others know each other's contracts. */
     default void shareContracts(Contracts contracts) {}
 
-    /** As {@link InlayRuntime#clusterStatus}. */
+    /** As {@link ManagedRuntime#clusterStatus}. */
     default @Nullable ClusterStatus clusterStatus() {
         return null;
     }
@@ -161,7 +160,7 @@ sealed interface Topology permits StandaloneTopology, FormerMemberTopology, Clus
         return Optional.of(signs()).filter(type::isInstance).map(type::cast);
     }
 
-    /** As {@link InlayRuntime#secondInstanceWarning}. */
+    /** As {@link ManagedRuntime#secondInstanceWarning}. */
     default @Nullable String secondInstanceWarning() {
         return null;
     }

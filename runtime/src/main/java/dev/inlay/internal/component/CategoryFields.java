@@ -1,5 +1,6 @@
 package dev.inlay.internal.component;
 
+import dev.inlay.internal.support.ComponentTexts;
 import dev.inlay.component.ComponentFactory;
 import dev.inlay.component.MetadataField;
 import java.util.ArrayList;
@@ -21,7 +22,7 @@ record CategoryFields(Map<String, List<MetadataField>> byCategory) {
         List<MetadataField> fields = new ArrayList<>(factory.fields());
         Set<String> declared = new HashSet<>();
         fields.forEach(field -> declared.add(field.name().toLowerCase(Locale.ROOT)));
-        byCategory.getOrDefault(FactoryCatalog.category(factory.type()), List.of()).stream()
+        byCategory.getOrDefault(ComponentTexts.category(factory.type()), List.of()).stream()
                 .filter(field -> !declared.contains(field.name().toLowerCase(Locale.ROOT)))
                 .forEach(fields::add);
         return fields;

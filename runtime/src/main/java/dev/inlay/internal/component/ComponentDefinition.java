@@ -1,5 +1,6 @@
 package dev.inlay.internal.component;
 
+import dev.inlay.internal.support.ComponentTexts;
 import dev.inlay.component.Component;
 import dev.inlay.component.ComponentContext;
 import dev.inlay.component.ComponentFactory;
@@ -63,7 +64,7 @@ record ComponentDefinition(
 
     /** Whether this is a state store that says that it is the one for actors. */
     boolean isActorStore() {
-        return FactoryCatalog.category(manifest.type()).equals("state")
+        return ComponentTexts.category(manifest.type()).equals("state")
                 && values.entrySet().stream()
                         .anyMatch(item -> item.getKey().equalsIgnoreCase("actorStateStore")
                                 && ComponentMetadata.isTrue(item.getValue()));

@@ -1,5 +1,6 @@
 package dev.inlay.internal.component;
 
+import dev.inlay.internal.support.ComponentTexts;
 import dev.inlay.component.AppIdentity;
 import dev.inlay.component.ComponentContext;
 import dev.inlay.component.ComponentFactory;
@@ -91,7 +92,7 @@ final class ComponentValidator {
     }
 
     private static boolean isAllowed(ComponentManifest manifest, List<String> denied) {
-        String typeAndVersion = manifest.type() + "/" + FactoryCatalog.canonical(manifest.version());
+        String typeAndVersion = manifest.type() + "/" + ComponentTexts.canonical(manifest.version());
         for (String entry : denied) {
             if (entry.equalsIgnoreCase(manifest.type()) || entry.equalsIgnoreCase(typeAndVersion)) {
                 LOG.warn(
@@ -263,7 +264,7 @@ final class ComponentValidator {
             problem = "names '" + name + "', which is not defined" + SimilarNames.hint(name, byName.keySet());
         }
         List<String> stores = byName.values().stream()
-                .filter(other -> FactoryCatalog.category(other.type()).equals(SecretSource.CATEGORY))
+                .filter(other -> ComponentTexts.category(other.type()).equals(SecretSource.CATEGORY))
                 .map(ComponentManifest::name)
                 .toList();
         String expected = stores.isEmpty()

@@ -1,5 +1,6 @@
 package dev.inlay.internal.component;
 
+import dev.inlay.internal.support.ComponentTexts;
 import dev.inlay.component.ComponentManifest;
 import dev.inlay.component.ComponentMetadata;
 import dev.inlay.component.Fault;
@@ -21,7 +22,7 @@ final class EncryptionKeys {
 
     /** Adds a fault for each key that is not in a secret, and for a secondary key or an option without a primary one. */
     static void check(ComponentManifest manifest, Keyring ofApplication, List<Fault> faults) {
-        if (!FactoryCatalog.category(manifest.type()).equals("state")) {
+        if (!ComponentTexts.category(manifest.type()).equals("state")) {
             return;
         }
         Map<String, MetadataItem> keys = new HashMap<>();

@@ -1,5 +1,6 @@
 package dev.inlay.internal.component;
 
+import dev.inlay.internal.support.ComponentTexts;
 import dev.inlay.component.ComponentFactory;
 import dev.inlay.component.ComponentFactorySource;
 import dev.inlay.component.ComponentManifest;
@@ -23,7 +24,6 @@ import org.jspecify.annotations.Nullable;
  */
 public final class FactoryCatalog {
 
-    private static final String FIRST_VERSION = "v1";
     private static final String NAME_RESOLUTION = "nameresolution";
 
     private final Map<String, Map<String, ComponentFactory>> byTypeAndVersion = new LinkedHashMap<>();
@@ -51,8 +51,8 @@ public final class FactoryCatalog {
 
     private void add(ComponentFactory factory) {
         Map<String, ComponentFactory> versions =
-                byTypeAndVersion.computeIfAbsent(lower(factory.type()), type -> new LinkedHashMap<>());
-        factory.versions().forEach(version -> versions.putIfAbsent(canonical(version), factory));
+                byTypeAndVersion.computeIfAbsent(ComponentTexts.lower(factory.type()), type -> new LinkedHashMap<>());
+        factory.versions().forEach(version -> versions.putIfAbsent(ComponentTexts.canonical(version), factory));
     }
 
     /** The factory for a type and version; null if there is none. */
@@ -62,11 +62,11 @@ public final class FactoryCatalog {
     }
 
     private @Nullable ComponentFactory findUndecorated(String type, String version) {
-        Map<String, ComponentFactory> versions = byTypeAndVersion.get(lower(type));
+        Map<String, ComponentFactory> versions = byTypeAndVersion.get(ComponentTexts.lower(type));
         if (versions == null) {
             return findInSources(type, version);
         }
-        ComponentFactory factory = versions.get(canonical(version));
+        ComponentFactory factory = versions.get(ComponentTexts.canonical(version));
         if (factory == null && version.isEmpty() && !versions.isEmpty()) {
             return versions.values().iterator().next();
         }
@@ -76,11 +76,11 @@ public final class FactoryCatalog {
     private @Nullable ComponentFactory findInSources(String type, String version) {
         List<ComponentFactorySource> knowingFirst = sources.stream()
                 .map(ServiceLoader.Provider::get)
-                .sorted(Comparator.comparing(source -> !source.types().contains(lower(type))))
+                .sorted(Comparator.comparing(source -> !source.types().contains(ComponentTexts.lower(type))))
                 .toList();
         for (ComponentFactorySource source : knowingFirst) {
             ComponentFactory factory = source.find(type);
-            if (factory != null && factory.versions().contains(canonical(version))) {
+            if (factory != null && factory.versions().contains(ComponentTexts.canonical(version))) {
                 return factory;
             }
         }
@@ -90,7 +90,7 @@ public final class FactoryCatalog {
     /** The fault for a manifest without factory. Lists the known types or versions. */
     Fault unknownTypeFault(ComponentManifest manifest) {
         String prefix = manifest.source().document() == 0 ? "" : "spec.";
-        Map<String, ComponentFactory> versions = byTypeAndVersion.get(lower(manifest.type()));
+        Map<String, ComponentFactory> versions = byTypeAndVersion.get(ComponentTexts.lower(manifest.type()));
         if (versions != null) {
             return new Fault(
                     manifest.source(),
@@ -98,13 +98,13 @@ public final class FactoryCatalog {
                     "'" + manifest.version() + "' of " + manifest.type() + " is not known (expected: "
                             + oneOf(versions.keySet()) + ")");
         }
-        boolean isOfConfiguration = category(manifest.type()).equals(NAME_RESOLUTION)
+        boolean isOfConfiguration = ComponentTexts.category(manifest.type()).equals(NAME_RESOLUTION)
                 && manifest.name().equals(manifest.type());
         return new Fault(
                 manifest.source(),
                 prefix + (isOfConfiguration ? "nameResolution.component" : "type"),
                 "'" + manifest.type() + "' " + typeProblem(manifest.type()),
-                category(manifest.type()).equals("workflow")
+                ComponentTexts.category(manifest.type()).equals("workflow")
                         ? "process component " + manifest.name() + " error: incorrect type " + manifest.type()
                         : null);
     }
@@ -115,31 +115,31 @@ public final class FactoryCatalog {
             return "does not have this version (expected: " + oneOf(ofSource.versions()) + ")";
         }
         KnownTypes known = KnownTypes.read();
-        String module = known.module(lower(type));
+        String module = known.module(ComponentTexts.lower(type));
         if (module != null) {
             return "is in a module that is not on the class path (expected: the dependency " + module
                     + requirements(type) + ")";
         }
-        String replacement = known.replacement(lower(type));
+        String replacement = known.replacement(ComponentTexts.lower(type));
         String similar = replacement == null ? "" : "a similar type, as " + replacement;
-        if (known.isLacking(lower(type))) {
+        if (known.isLacking(ComponentTexts.lower(type))) {
             String waysOut = similar + requirements(type)
-                    + (category(type).equals(NAME_RESOLUTION)
+                    + (ComponentTexts.category(type).equals(NAME_RESOLUTION)
                             ? "; or none, for the default"
                             : "; or ignoreErrors: true or scopes, if the application can do without it")
                     + "; or Dapr's own daprd as the sidecar of this application";
             return "is a type of Dapr that Inlay does not have (expected: " + waysOut.replaceFirst("^; or ", "") + ")";
-        } else if (known.isRemoved(lower(type))) {
+        } else if (known.isRemoved(ComponentTexts.lower(type))) {
             return "has been removed from Dapr, and Inlay does not have it (expected: "
                     + (similar.isEmpty() ? "" : similar + "; or ") + "no such manifest)";
         }
         List<String> siblings =
-                types().filter(other -> category(other).equals(category(type))).toList();
+                types().filter(other -> ComponentTexts.category(other).equals(ComponentTexts.category(type))).toList();
         String hint = SimilarNames.hint(
                 type, Stream.concat(types(), known.ofInlay().stream()).toList());
         String expected = siblings.isEmpty()
                 ? "a type of category "
-                        + oneOf(types().map(FactoryCatalog::category).toList())
+                        + oneOf(types().map(ComponentTexts::category).toList())
                 : oneOf(siblings);
         return "is not known" + hint + " (expected: " + expected + requirements(type) + ")";
     }
@@ -168,20 +168,5 @@ public final class FactoryCatalog {
         names.forEach(sorted::add);
         List<String> list = new ArrayList<>(sorted);
         return list.size() == 1 ? list.get(0) : "one of " + String.join(", ", list);
-    }
-
-    /** The first part of a type, in lower case: {@code state} of {@code state.redis}. */
-    public static String category(String type) {
-        int dot = type.indexOf('.');
-        return lower(dot < 0 ? type : type.substring(0, dot));
-    }
-
-    public static String canonical(String version) {
-        String lower = lower(version);
-        return lower.isEmpty() || lower.equals("v0") ? FIRST_VERSION : lower;
-    }
-
-    private static String lower(String text) {
-        return text.strip().toLowerCase(Locale.ROOT);
     }
 }

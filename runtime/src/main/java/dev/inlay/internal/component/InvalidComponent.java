@@ -26,7 +26,7 @@ public record InvalidComponent(String name, ComponentInitException failure, bool
     public static List<InvalidComponent> among(Map<Resource, List<Fault>> invalid) {
         return invalid.entrySet().stream()
                 .filter(entry -> entry.getKey().kind() == ResourceKind.COMPONENT)
-                .map(entry -> of(ComponentManifest.readLeniently(entry.getKey()), entry.getValue()))
+                .map(entry -> of(ComponentResources.readLeniently(entry.getKey()), entry.getValue()))
                 .toList();
     }
 

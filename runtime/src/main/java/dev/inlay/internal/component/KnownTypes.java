@@ -1,5 +1,6 @@
 package dev.inlay.internal.component;
 
+import dev.inlay.internal.support.ComponentTexts;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
@@ -61,7 +62,7 @@ final class KnownTypes {
 
     /** A type of Inlay for the same job; null if there is none. */
     @Nullable String replacement(String type) {
-        return replacements.getOrDefault(type, replacements.get(FactoryCatalog.category(type)));
+        return replacements.getOrDefault(type, replacements.get(ComponentTexts.category(type)));
     }
 
     /** The Maven coordinates of the module with this type; null if Inlay does not have it. */

@@ -1,5 +1,6 @@
 package dev.inlay.internal.component;
 
+import dev.inlay.internal.support.ComponentTexts;
 import dev.inlay.component.Component;
 import dev.inlay.component.ComponentCategory;
 import dev.inlay.component.ComponentContext;
@@ -103,7 +104,7 @@ final class ManagedComponent implements ComponentHandle<Component> {
         this.listener = listener;
         this.initContext = initContext;
         this.definition = definition;
-        this.category = FactoryCatalog.category(definition.manifest().type());
+        this.category = ComponentTexts.category(definition.manifest().type());
         this.secretStore = secretStore;
         this.contextFactory = contexts;
         this.time = time;

@@ -68,7 +68,7 @@ record ManagedComponentFactory(
                 manifest.version(),
                 metadata.withSecretNames(EncryptionKeys.secretNames(manifest))
                         .withNamespaced(MetadataResolver.isNamespaced(manifest))
-                        .withApplicationKeys(applicationKeys),
+                        .withAttachment(applicationKeys),
                 app,
                 time,
                 json);

@@ -1,5 +1,6 @@
 package dev.inlay.internal.component;
 
+import dev.inlay.internal.support.ComponentTexts;
 import dev.inlay.component.ComponentManifest;
 import dev.inlay.component.MetadataItem;
 import java.util.List;
@@ -35,7 +36,7 @@ final class ProtectiveFields {
 
     static boolean contains(ComponentManifest manifest, String field) {
         String name = field.toLowerCase(Locale.ROOT);
-        return CATEGORIES.contains(FactoryCatalog.category(manifest.type()))
+        return CATEGORIES.contains(ComponentTexts.category(manifest.type()))
                 || NAME_PARTS.stream().anyMatch(name::contains)
                 // Without its prefix, a store gives access to more secrets.
                 || (manifest.isSecretStore() && name.endsWith("prefix"));

@@ -1,7 +1,6 @@
 package dev.inlay.internal.component;
 
 import dev.inlay.component.AppIdentity;
-import dev.inlay.component.ComponentManifest;
 import dev.inlay.component.ResourceSource;
 import java.util.List;
 import java.util.Map;
@@ -27,7 +26,7 @@ public record Resource(
     /** Whether this is a component with {@code ignoreErrors}. */
     public boolean ignoresErrors() {
         return kind == ResourceKind.COMPONENT
-                && ComponentManifest.readLeniently(this).ignoreErrors();
+                && ComponentResources.readLeniently(this).ignoreErrors();
     }
 
     /** Whether it applies to this application, by namespace and scopes. */

@@ -1,7 +1,6 @@
 package dev.inlay.internal.component;
 
 import dev.inlay.component.AppIdentity;
-import dev.inlay.component.ComponentManifest;
 import dev.inlay.component.Fault;
 import dev.inlay.component.InvalidManifestException;
 import dev.inlay.component.ResourceSource;
@@ -273,7 +272,7 @@ public final class ResourceLoader {
 
     private static String daprDuplicateMessage(Resource second, Resource first) {
         return "duplicate definition of Component name "
-                + ComponentManifest.readLeniently(second).displayName() + " with existing "
-                + ComponentManifest.readLeniently(first).displayName();
+                + ComponentResources.readLeniently(second).displayName() + " with existing "
+                + ComponentResources.readLeniently(first).displayName();
     }
 }

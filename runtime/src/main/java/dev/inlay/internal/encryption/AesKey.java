@@ -1,11 +1,11 @@
 package dev.inlay.internal.encryption;
 
+import dev.inlay.internal.support.ComponentTexts;
 import java.nio.charset.StandardCharsets;
 import java.security.GeneralSecurityException;
 import java.security.SecureRandom;
 import java.util.Arrays;
 import java.util.HexFormat;
-import java.util.regex.Pattern;
 import javax.crypto.AEADBadTagException;
 import javax.crypto.Cipher;
 import javax.crypto.Mac;
@@ -23,7 +23,7 @@ public final class AesKey {
     static final int NONCE_BYTES = 12;
     static final int TAG_BYTES = 16;
 
-    private static final Pattern TEXT = Pattern.compile("\\p{XDigit}{32}|\\p{XDigit}{48}|\\p{XDigit}{64}");
+
     private static final String HMAC = "HmacSHA256";
     private static final SecureRandom RANDOM = new SecureRandom();
 
@@ -38,12 +38,7 @@ public final class AesKey {
                 + HexFormat.of().formatHex(hmac(bytes, "fingerprint", new byte[0]), 0, FINGERPRINT_DIGITS / 2);
     }
 
-    /** Whether a text has 32, 48 or 64 hexadecimal digits, apart from white space around them. */
-    public static boolean isKey(String text) {
-        return TEXT.matcher(text.strip()).matches();
-    }
-
-    /** @param text must be {@linkplain #isKey a key} */
+    /** @param text must be {@linkplain ComponentTexts#isAesKey a key} */
     public static AesKey of(String text) {
         return new AesKey(HexFormat.of().parseHex(text.strip()));
     }

@@ -1,5 +1,6 @@
 package dev.inlay.internal.pubsub;
 
+import dev.inlay.internal.support.EventMetadata;
 import dev.inlay.codec.CodecException;
 import dev.inlay.internal.deadletter.DeadLetterMetadata;
 import dev.inlay.internal.event.BinaryMode;
@@ -91,7 +92,7 @@ record DeadLetterFormat(String appId, Subscription subscription) {
 
     private static Map<String, String> plain(Map<String, String> metadata) {
         Map<String, String> plain = new HashMap<>(metadata);
-        plain.keySet().removeIf(name -> name.equalsIgnoreCase(EventEnvelope.TTL));
+        plain.keySet().removeIf(name -> name.equalsIgnoreCase(EventMetadata.TTL));
         DeadLetterMetadata.NAMES.forEach(plain::remove);
         return plain;
     }

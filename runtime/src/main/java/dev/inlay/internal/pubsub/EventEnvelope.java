@@ -1,5 +1,6 @@
 package dev.inlay.internal.pubsub;
 
+import dev.inlay.internal.support.EventMetadata;
 import dev.inlay.codec.CodecException;
 import dev.inlay.codec.JsonCodec;
 import dev.inlay.internal.event.BinaryMode;
@@ -36,8 +37,6 @@ public final class EventEnvelope {
 
     static final String CONTENT_TYPE = "application/cloudevents+json";
     static final ContentType TYPE_OF_EVENT = ContentType.of(CONTENT_TYPE);
-    public static final String TTL = "ttlInSeconds";
-    public static final String RAW_PAYLOAD = "rawPayload";
     static final String TRACE_PARENT = "traceparent";
     static final String TRACE_STATE = "tracestate";
 
@@ -291,7 +290,7 @@ public final class EventEnvelope {
      * @throws IllegalArgumentException if the value is neither true nor false
      */
     static boolean isRaw(Map<String, String> metadata) {
-        String value = metadata.getOrDefault(RAW_PAYLOAD, "");
+        String value = metadata.getOrDefault(EventMetadata.RAW_PAYLOAD, "");
         if (meansRaw(value)) {
             return true;
         }

@@ -1,5 +1,6 @@
 package dev.inlay.internal.pubsub;
 
+import dev.inlay.internal.support.EventMetadata;
 import dev.inlay.codec.CodecException;
 import dev.inlay.codec.JsonCodec;
 import dev.inlay.component.ComponentContext;
@@ -141,7 +142,7 @@ final class Publisher implements EventContext {
             if (!EventEnvelope.isRaw(metadata)) {
                 contentType = EventEnvelope.CONTENT_TYPE;
                 // The event now has the time when it expires, which must not begin anew when it is published.
-                metadata.remove(EventEnvelope.TTL);
+                metadata.remove(EventMetadata.TTL);
             }
             return new PublishRequest(request.pubsub(), request.topic(), message.data(), contentType, metadata, trace);
         });
@@ -248,7 +249,7 @@ final class Publisher implements EventContext {
             if (ttl != null) {
                 // Rejects a TTL beyond all dates, which is a mistake rather than a wish for a long time.
                 ChronoField.EPOCH_DAY.checkValidValue(Long.parseLong(
-                                metadata.getOrDefault(EventEnvelope.TTL, "").strip())
+                                metadata.getOrDefault(EventMetadata.TTL, "").strip())
                         / 86_400);
             }
             if (EventEnvelope.isRaw(metadata)) {
@@ -267,7 +268,7 @@ final class Publisher implements EventContext {
                     PubsubError.CLOUD_EVENT, PubsubError.CLOUD_EVENT.text(), request.pubsub(), request.metadata(), e);
         } catch (NumberFormatException | DateTimeException e) {
             throw invalidMetadata(
-                    request, EventEnvelope.TTL + " is '" + metadata.get(EventEnvelope.TTL) + "' (expected: seconds)");
+                    request, EventMetadata.TTL + " is '" + metadata.get(EventMetadata.TTL) + "' (expected: seconds)");
         } catch (IllegalArgumentException e) {
             throw invalidMetadata(request, ErrorMessages.of(e));
         }

@@ -1,5 +1,6 @@
 package dev.inlay.internal.pubsub;
 
+import dev.inlay.internal.support.EventMetadata;
 import dev.inlay.internal.deadletter.DeadLetterMetadata;
 import dev.inlay.internal.text.BooleanText;
 import java.time.Duration;
@@ -52,7 +53,7 @@ public record Subscription(
 
     /** Whether every message is the data of an event. The words for true are those of a publication. */
     boolean isRaw() {
-        String name = EventEnvelope.RAW_PAYLOAD;
+        String name = EventMetadata.RAW_PAYLOAD;
         return BooleanText.ofMetadata(name, metadata.getOrDefault(name, ""), EventEnvelope::meansRaw);
     }
 

@@ -72,7 +72,7 @@ final class EncryptionMigration {
     private static boolean isAutomatic(ComponentContext store) {
         String strategy = store.metadata().find("keyPrefix");
         return !ValueCipher.hasOwnKey(store)
-                && !store.metadata().applicationKeys().isEmpty()
+                && !ValueCipher.applicationKeys(store.metadata()).isEmpty()
                 && !ValueCipher.isMigrating(store)
                 && (strategy == null || strategy.matches("(?i)appid|namespace"));
     }

@@ -68,7 +68,7 @@ final class ValueCipher {
         List<Secret> secrets = Stream.of(PRIMARY, SECONDARY)
                 .flatMap(field -> Stream.ofNullable(secret(metadata, field)))
                 .toList();
-        Keyring ofApplication = metadata.applicationKeys();
+        Keyring ofApplication = applicationKeys(metadata);
         boolean isMigrating = isMigrating(context);
         return secrets.isEmpty() && ofApplication.isEmpty()
                 ? null
@@ -88,7 +88,7 @@ final class ValueCipher {
 
     /** Whether a store encrypts its values. Works before the secrets have been read. */
     static boolean encrypts(ComponentContext context) {
-        return hasOwnKey(context) || context.metadata().applicationKeys().encrypts();
+        return hasOwnKey(context) || applicationKeys(context.metadata()).encrypts();
     }
 
     /** Whether the metadata ask for the encryption of plain values. Works before the secrets have been read. */
@@ -209,5 +209,10 @@ final class ValueCipher {
         } catch (UndecryptableException e) {
             return StoreGetResult.failed(result.key(), e);
         }
+    }
+
+    /** The keys for the values of a store whose manifest has none. */
+    static Keyring applicationKeys(ComponentMetadata metadata) {
+        return metadata.attachment(Keyring.class, Keyring.NONE);
     }
 }

@@ -1,10 +1,10 @@
 package dev.inlay.internal.actor;
 
+import dev.inlay.internal.boot.ManagedRuntime;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
-import dev.inlay.InlayRuntime;
 import dev.inlay.RuntimeOptions;
 import dev.inlay.actor.Actor;
 import dev.inlay.actor.ActorClient;
@@ -129,7 +129,7 @@ class ActorOutboxTests {
         final List<Map<?, ?>> attempts = new CopyOnWriteArrayList<>();
         final List<String> events = new CopyOnWriteArrayList<>();
         volatile Mono<Void> reply = Mono.empty();
-        final InlayRuntime runtime;
+        final ManagedRuntime runtime;
         final ActorClient actors;
         final ActorBeans host;
 

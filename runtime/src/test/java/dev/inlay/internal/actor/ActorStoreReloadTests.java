@@ -1,10 +1,10 @@
 package dev.inlay.internal.actor;
 
+import dev.inlay.internal.boot.ManagedRuntime;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 import static org.awaitility.Awaitility.await;
 
-import dev.inlay.InlayRuntime;
 import dev.inlay.RuntimeOptions;
 import dev.inlay.actor.ActorKey;
 import dev.inlay.component.ComponentStatus;
@@ -53,7 +53,7 @@ class ActorStoreReloadTests implements ReloadListener {
 
     @Test
     void actorsAreHostedAsLongAsThereIsAStateStoreForThem() throws IOException {
-        InlayRuntime runtime = build();
+        ManagedRuntime runtime = build();
         try {
             start(runtime);
             assertThat(isCallable(runtime)).isFalse();
@@ -71,7 +71,7 @@ class ActorStoreReloadTests implements ReloadListener {
     @Test
     void aSecondStateStoreForActorsWaitsUntilTheFirstIsDeleted() throws IOException {
         Path first = write("middle");
-        InlayRuntime runtime = build();
+        ManagedRuntime runtime = build();
         try {
             start(runtime);
             Path second = write("before");
@@ -110,7 +110,7 @@ class ActorStoreReloadTests implements ReloadListener {
                 .withMessageContaining("first (state.shared/v1)");
     }
 
-    private InlayRuntime build() {
+    private ManagedRuntime build() {
         return new RuntimeBuilder(
                         RuntimeOptions.of("shop").withHostAddress("127.0.0.1").withResourcesPaths(List.of(folder)))
                 .factories(List.of(new SharedStateStore()))
@@ -118,7 +118,7 @@ class ActorStoreReloadTests implements ReloadListener {
                 .build();
     }
 
-    private static void start(InlayRuntime runtime) {
+    private static void start(ManagedRuntime runtime) {
         byte[] configuration = "{\"entities\":[\"Cart\"]}".getBytes(StandardCharsets.UTF_8);
         runtime.start()
                 .then(runtime.serve(request ->
@@ -131,14 +131,14 @@ class ActorStoreReloadTests implements ReloadListener {
         return Files.writeString(folder.resolve(name + ".yaml"), STORE.formatted(name));
     }
 
-    private static ComponentStatus status(InlayRuntime runtime, String name) {
+    private static ComponentStatus status(ManagedRuntime runtime, String name) {
         return runtime.components().stream()
                 .filter(status -> status.name().equals(name))
                 .findFirst()
                 .orElseThrow();
     }
 
-    private static boolean isCallable(InlayRuntime runtime) {
+    private static boolean isCallable(ManagedRuntime runtime) {
         return Boolean.TRUE.equals(runtime.client(RawActorClient.class)
                 .invoke(new ActorKey("Cart", "42"), new InvokeRequest("", "POST", "add"))
                 .map(response -> true)

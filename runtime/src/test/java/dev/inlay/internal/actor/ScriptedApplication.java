@@ -1,8 +1,8 @@
 package dev.inlay.internal.actor;
 
+import dev.inlay.internal.boot.ManagedRuntime;
 import static org.awaitility.Awaitility.await;
 
-import dev.inlay.InlayRuntime;
 import dev.inlay.RuntimeOptions;
 import dev.inlay.actor.ActorKey;
 import dev.inlay.component.ComponentManifest;
@@ -46,7 +46,7 @@ final class ScriptedApplication implements AutoCloseable, Telemetry, ActorListen
     final BlockingQueue<Received> received = new LinkedBlockingQueue<>();
     final List<String> deactivated = new CopyOnWriteArrayList<>();
     final AtomicInteger stuck = new AtomicInteger();
-    final InlayRuntime runtime;
+    final ManagedRuntime runtime;
     final RawActorClient actors;
 
     /** A request that the application works on. */

@@ -3,8 +3,6 @@ package dev.inlay.internal.boot;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.inlay.InlayRuntime;
-import dev.inlay.InlayRuntimes;
 import dev.inlay.RuntimeOptions;
 import dev.inlay.message.InvokeResponse;
 import java.io.IOException;
@@ -29,7 +27,7 @@ class InternalPortTests {
         try (ServerSocket any = open(0)) {
             port = any.getLocalPort();
         }
-        InlayRuntime runtime = InlayRuntimes.builder(RuntimeOptions.of("reserving")
+        ManagedRuntime runtime = new RuntimeBuilder(RuntimeOptions.of("reserving")
                         .withHostAddress("127.0.0.1")
                         .withInternalGrpcPort(port))
                 .build();

@@ -1,7 +1,5 @@
 package dev.inlay.internal.boot;
 
-import dev.inlay.InlayRuntime;
-import dev.inlay.InlayRuntimes;
 import dev.inlay.RuntimeOptions;
 import dev.inlay.invoke.InvokeClient;
 import dev.inlay.message.InvokeRequest;
@@ -20,7 +18,7 @@ class RuntimeStopTests {
 
     @Test
     void stopsImmediatelyWithoutActiveCalls() {
-        InlayRuntime runtime = InlayRuntimes.builder(
+        ManagedRuntime runtime = new RuntimeBuilder(
                         RuntimeOptions.of("stopping").withHostAddress("127.0.0.1"))
                 .build();
         runtime.start()
@@ -34,7 +32,7 @@ class RuntimeStopTests {
     @Test
     void theApplicationCanBeCalledUntilTheRuntimeStops() {
         Duration limit = Duration.ofSeconds(30);
-        InlayRuntime runtime = InlayRuntimes.builder(
+        ManagedRuntime runtime = new RuntimeBuilder(
                         RuntimeOptions.of("draining").withHostAddress("127.0.0.1"))
                 .build();
         runtime.start()

@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.fail;
 
 import dev.inlay.component.AppIdentity;
-import dev.inlay.component.ComponentManifest;
 import dev.inlay.component.Fault;
 import dev.inlay.component.InvalidManifestException;
 import java.nio.charset.StandardCharsets;
@@ -138,7 +137,7 @@ class ResourceLoaderFuzzTests {
         resources.forEach(resource -> assertThat(resource.name()).isNotBlank());
         faults.forEach(fault -> assertThat(fault.problem()).isNotBlank());
         try {
-            ComponentManifest.allOf(resources);
+            ComponentResources.allOf(resources);
             ConfigurationManifest.of(resources);
         } catch (InvalidManifestException expected) {
             return false;

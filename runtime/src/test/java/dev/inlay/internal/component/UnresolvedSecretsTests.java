@@ -10,7 +10,6 @@ import dev.inlay.component.Component;
 import dev.inlay.component.ComponentContext;
 import dev.inlay.component.ComponentFactory;
 import dev.inlay.component.ComponentInitException;
-import dev.inlay.component.ComponentManifest;
 import dev.inlay.component.ComponentStatus;
 import dev.inlay.component.Fault;
 import dev.inlay.component.InvalidComponentException;
@@ -306,7 +305,7 @@ class UnresolvedSecretsTests {
                                 "state.fake", "pubsub.fake", "secretstores.fake", "middleware.http.fake", "crypto.fake")
                         .<ComponentFactory>map(Factory::new)
                         .toList())
-                .manifests(ComponentManifest.allOf(resources))
+                .manifests(ComponentResources.allOf(resources))
                 .check();
     }
 

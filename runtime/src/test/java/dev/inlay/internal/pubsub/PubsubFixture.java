@@ -1,8 +1,8 @@
 package dev.inlay.internal.pubsub;
 
+import dev.inlay.internal.boot.ManagedRuntime;
 import static org.awaitility.Awaitility.await;
 
-import dev.inlay.InlayRuntime;
 import dev.inlay.RuntimeOptions;
 import dev.inlay.component.ComponentContext;
 import dev.inlay.component.ComponentFactory;
@@ -92,7 +92,7 @@ abstract class PubsubFixture implements ComponentFactory, AppChannel {
     /** What happens to the broker, in order. */
     final List<String> steps = new CopyOnWriteArrayList<>();
 
-    private @Nullable InlayRuntime runtime;
+    private @Nullable ManagedRuntime runtime;
 
     @TempDir
     Path folder;
@@ -115,7 +115,7 @@ abstract class PubsubFixture implements ComponentFactory, AppChannel {
     final void start() {
         RuntimeBuilder builder = new RuntimeBuilder(
                 RuntimeOptions.of("app").withHostAddress("127.0.0.1").withResourcesPaths(List.of(folder)));
-        InlayRuntime started = (hasStore ? JobStores.withStore(builder, this) : builder.factories(List.of(this)))
+        ManagedRuntime started = (hasStore ? JobStores.withStore(builder, this) : builder.factories(List.of(this)))
                 .encryption(keys, false)
                 .telemetry(telemetry)
                 .hotReload(new NoReloadListener(), Duration.ofMillis(100))
@@ -128,7 +128,7 @@ abstract class PubsubFixture implements ComponentFactory, AppChannel {
     }
 
     /** Called before the runtime starts. */
-    void prepare(InlayRuntime created) {}
+    void prepare(ManagedRuntime created) {}
 
     /** Sends the events of a subscription to {@code /new} instead of {@code /placed}. */
     final void changeRoute(String subscription) throws IOException {
@@ -138,7 +138,7 @@ abstract class PubsubFixture implements ComponentFactory, AppChannel {
                         .anyMatch(changed -> changed.routes().get(1).path().equals("/new")));
     }
 
-    final InlayRuntime runtime() {
+    final ManagedRuntime runtime() {
         return Objects.requireNonNull(runtime);
     }
 

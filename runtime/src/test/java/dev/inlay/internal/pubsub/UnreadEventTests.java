@@ -1,11 +1,11 @@
 package dev.inlay.internal.pubsub;
 
+import dev.inlay.internal.boot.ManagedRuntime;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
-import dev.inlay.InlayRuntime;
 import dev.inlay.codec.JsonCodec;
 import dev.inlay.component.ComponentContext;
 import dev.inlay.internal.contract.ApplicationVersions;
@@ -157,7 +157,7 @@ class UnreadEventTests extends PubsubFixture implements RuleDirectory {
     }
 
     @Override
-    void prepare(InlayRuntime runtime) {
+    void prepare(ManagedRuntime runtime) {
         runtime.client(TopicRegistry.class).register(subscription(), Map.of("book", new Listener()));
         runtime.client(ListenerRegistry.class).declare(subscription(), Map.of("book", Paid.class), own);
         runtime.client(RuleDirectory.User.class).use(this);

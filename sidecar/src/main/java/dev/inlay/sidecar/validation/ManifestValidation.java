@@ -1,5 +1,6 @@
 package dev.inlay.sidecar.validation;
 
+import dev.inlay.internal.component.ComponentResources;
 import dev.inlay.RuntimeOptions;
 import dev.inlay.codec.JsonCodec;
 import dev.inlay.component.ComponentManifest;
@@ -92,7 +93,7 @@ public final class ManifestValidation {
             Manifests manifests = folders.readAll();
             manifests
                     .resources(ResourceKind.COMPONENT)
-                    .forEach(resource -> ComponentManifest.readLeniently(resource).metadata().stream()
+                    .forEach(resource -> ComponentResources.readLeniently(resource).metadata().stream()
                             .filter(MetadataItem.EnvRef.class::isInstance)
                             .forEach(item -> variables.add(resource.source() + " spec.metadata[" + item.name() + "]")));
             RuntimeBuilder builder = new RuntimeBuilder(options)

@@ -1,9 +1,9 @@
 package dev.inlay.testkit.binding;
 
+import dev.inlay.internal.boot.ManagedRuntime;
 import static dev.inlay.testkit.component.Calls.await;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import dev.inlay.InlayRuntime;
 import dev.inlay.RuntimeOptions;
 import dev.inlay.binding.BindingRequest;
 import dev.inlay.binding.BindingResponse;
@@ -40,7 +40,7 @@ final class ReceivingApplication implements AutoCloseable {
     final Queue<String> accepted = new ConcurrentLinkedQueue<>();
     final Queue<String> deadLetters = new ConcurrentLinkedQueue<>();
 
-    private final InlayRuntime runtime;
+    private final ManagedRuntime runtime;
 
     /** @param binding is initialized already, and stays open */
     ReceivingApplication(InputBinding binding) {

@@ -1,8 +1,8 @@
 package dev.inlay.testkit.peer;
 
+import dev.inlay.internal.boot.ManagedRuntime;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.inlay.InlayRuntime;
 import dev.inlay.RuntimeOptions;
 import dev.inlay.annotation.InternalApi;
 import dev.inlay.internal.boot.RuntimeBuilder;
@@ -68,7 +68,7 @@ public abstract class DaprdNeighbourKit {
     private final String theirs = "daprd-" + UUID.randomUUID();
     private @Nullable DisposableServer application;
     private @Nullable Daprd daprd;
-    private @Nullable InlayRuntime runtime;
+    private @Nullable ManagedRuntime runtime;
 
     /**
      * The value of {@code nameResolution} in the Configuration, in YAML's flow style. Called before each test; may skip
@@ -280,7 +280,7 @@ public abstract class DaprdNeighbourKit {
         return Objects.requireNonNull(daprd);
     }
 
-    private InlayRuntime runtime() {
+    private ManagedRuntime runtime() {
         return Objects.requireNonNull(runtime);
     }
 }

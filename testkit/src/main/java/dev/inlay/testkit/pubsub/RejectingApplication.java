@@ -1,8 +1,8 @@
 package dev.inlay.testkit.pubsub;
 
+import dev.inlay.internal.boot.ManagedRuntime;
 import static dev.inlay.testkit.component.Calls.await;
 
-import dev.inlay.InlayRuntime;
 import dev.inlay.RuntimeOptions;
 import dev.inlay.annotation.InternalApi;
 import dev.inlay.component.Component;
@@ -35,7 +35,7 @@ public final class RejectingApplication implements AutoCloseable {
 
     static final String TYPE = "pubsub.under-test";
 
-    private final InlayRuntime runtime;
+    private final ManagedRuntime runtime;
 
     /** @param broker is initialized and closed here */
     public RejectingApplication(MessageBroker broker, String deadLetterTopic, List<String> topics) {

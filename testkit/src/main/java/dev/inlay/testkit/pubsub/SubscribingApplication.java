@@ -1,10 +1,10 @@
 package dev.inlay.testkit.pubsub;
 
+import dev.inlay.internal.boot.ManagedRuntime;
 import static dev.inlay.testkit.component.Calls.await;
 import static dev.inlay.testkit.pubsub.RejectingApplication.PUBSUB;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import dev.inlay.InlayRuntime;
 import dev.inlay.RuntimeOptions;
 import dev.inlay.component.ComponentManifest;
 import dev.inlay.component.ResourceSource;
@@ -30,7 +30,7 @@ import reactor.core.publisher.Mono;
 final class SubscribingApplication implements AutoCloseable {
 
     private final Queue<String> events = new ConcurrentLinkedQueue<>();
-    private final InlayRuntime runtime;
+    private final ManagedRuntime runtime;
     private final String subscriptions;
 
     /** @param broker is initialized already, and stays open */

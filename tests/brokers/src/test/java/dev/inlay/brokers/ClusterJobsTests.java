@@ -1,9 +1,9 @@
 package dev.inlay.brokers;
 
+import dev.inlay.internal.boot.ManagedRuntime;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.inlay.InlayRuntime;
 import dev.inlay.RuntimeOptions;
 import dev.inlay.codec.TypeRef;
 import dev.inlay.component.AppIdentity;
@@ -75,7 +75,7 @@ class ClusterJobsTests {
 
     private static PostgresServer server;
 
-    private final List<InlayRuntime> runtimes = new ArrayList<>();
+    private final List<ManagedRuntime> runtimes = new ArrayList<>();
     private final List<String> runs = new CopyOnWriteArrayList<>();
     private final Sinks.Empty<Void> release = Sinks.empty();
     private String database;
@@ -98,7 +98,7 @@ class ClusterJobsTests {
     @AfterEach
     void stopRuntimes() {
         release.tryEmitEmpty();
-        Flux.fromIterable(runtimes).flatMap(InlayRuntime::stop).blockLast(LIMIT);
+        Flux.fromIterable(runtimes).flatMap(ManagedRuntime::stop).blockLast(LIMIT);
     }
 
     private ComponentManifest component(String name, String type, String version, int port) {
@@ -134,8 +134,8 @@ class ClusterJobsTests {
     }
 
     /** Jobs whose names begin with {@code long} run until they are released. */
-    private InlayRuntime start(RuntimeBuilder builder) {
-        InlayRuntime runtime = builder.build();
+    private ManagedRuntime start(RuntimeBuilder builder) {
+        ManagedRuntime runtime = builder.build();
         runtimes.add(runtime);
         runtime.client(JobClient.class).handleAll("", TypeRef.of(String.class), (name, data) -> {
             runs.add(name);
@@ -148,16 +148,16 @@ class ClusterJobsTests {
         return runtime;
     }
 
-    private void stop(InlayRuntime runtime) {
+    private void stop(ManagedRuntime runtime) {
         runtimes.remove(runtime);
         runtime.stop().block(LIMIT);
     }
 
-    private static void schedule(InlayRuntime runtime, String name, Duration delay) {
+    private static void schedule(ManagedRuntime runtime, String name, Duration delay) {
         runtime.client(JobClient.class).schedule(name, JobOptions.after(delay)).block(LIMIT);
     }
 
-    private static List<JobSpec> jobs(InlayRuntime runtime) {
+    private static List<JobSpec> jobs(ManagedRuntime runtime) {
         return Objects.requireNonNull(
                 runtime.client(RawJobClient.class).list().collectList().block(LIMIT));
     }
@@ -185,11 +185,11 @@ class ClusterJobsTests {
 
     @Test
     void eachJobRunsOnceDuringARollingRestart() throws SQLException {
-        InlayRuntime first = start(member());
+        ManagedRuntime first = start(member());
         assertThat(rows("scheduler_replicas")).as("there is no job yet").isZero();
         schedule(first, "long", Duration.ZERO);
         until(() -> runs.contains("long"));
-        InlayRuntime second = start(member());
+        ManagedRuntime second = start(member());
         Flux.range(0, 200)
                 .flatMap(i ->
                         first.client(JobClient.class).schedule("job-" + i, JobOptions.after(Duration.ofMillis(5L * i))))
@@ -211,8 +211,8 @@ class ClusterJobsTests {
     @Test
     @Tag("slow")
     void aRestartOfTheDatabaseRepeatsNoTriggerInProgress() throws Exception {
-        InlayRuntime first = start(member());
-        InlayRuntime second = start(member());
+        ManagedRuntime first = start(member());
+        ManagedRuntime second = start(member());
         schedule(first, "long-1", Duration.ZERO);
         schedule(second, "long-2", Duration.ZERO);
         schedule(first, "lost", Duration.ofHours(1));
@@ -254,7 +254,7 @@ class ClusterJobsTests {
 
     @Test
     void eachReminderFiresAfterTheInstanceThatRegisteredItHasStopped() {
-        InlayRuntime first = host();
+        ManagedRuntime first = host();
         host();
         Flux.range(0, 20)
                 .map(id -> new JobSpec(
@@ -276,8 +276,8 @@ class ClusterJobsTests {
     }
 
     /** An application with actors of the type {@code Cart}. */
-    private InlayRuntime host() {
-        InlayRuntime runtime = member().build();
+    private ManagedRuntime host() {
+        ManagedRuntime runtime = member().build();
         runtimes.add(runtime);
         byte[] configuration = "{\"entities\":[\"Cart\"]}".getBytes(StandardCharsets.UTF_8);
         runtime.start()
@@ -293,7 +293,7 @@ class ClusterJobsTests {
     }
 
     /** Has four triggers left, of which the next is due in an hour. */
-    private Instant scheduleReport(InlayRuntime runtime) {
+    private Instant scheduleReport(ManagedRuntime runtime) {
         Instant first = Instant.now().truncatedTo(ChronoUnit.SECONDS);
         RawJobClient jobs = runtime.client(RawJobClient.class);
         jobs.schedule(new JobSpec(REPORT, "@every 1h", first.toString(), null, 5, JobData.NONE, null), false)
@@ -305,20 +305,20 @@ class ClusterJobsTests {
 
     @Test
     void jobsMoveIntoTheClusterAndBackWithTheirProgress() throws SQLException {
-        InlayRuntime single = start(alone());
+        ManagedRuntime single = start(alone());
         Instant next = scheduleReport(single);
-        InlayRuntime early = start(member());
+        ManagedRuntime early = start(member());
         assertThat(jobs(early)).as("the single instance still runs").isEmpty();
         stop(early);
         stop(single);
 
-        InlayRuntime member = start(member());
+        ManagedRuntime member = start(member());
         assertThat(jobs(member))
                 .singleElement()
                 .returns(next.toString(), JobSpec::dueTime)
                 .returns(4, JobSpec::repeats);
         stop(member);
-        InlayRuntime unaware = start(alone());
+        ManagedRuntime unaware = start(alone());
         assertThat(jobs(unaware)).isEmpty();
         stop(unaware);
 
@@ -333,10 +333,10 @@ class ClusterJobsTests {
     @Test
     @Tag("slow")
     void jobsMoveOnToTheControlPlaneWhenTheLastMemberHasStopped() throws SQLException {
-        InlayRuntime member = start(member());
+        ManagedRuntime member = start(member());
         Instant next = scheduleReport(member);
         try (FakeScheduler scheduler = new FakeScheduler()) {
-            InlayRuntime successor = start(member().scheduler(ServiceAddresses.parse(scheduler.address())));
+            ManagedRuntime successor = start(member().scheduler(ServiceAddresses.parse(scheduler.address())));
             assertThat(jobs(successor)).isEmpty();
             assertThat(successor.clusterStatus()).isNull();
 
@@ -353,7 +353,7 @@ class ClusterJobsTests {
 
     @Test
     void instancesThatDeclareTheSameScheduleShareOneJob() {
-        List<InlayRuntime> instances = List.of(start(member()), start(member()));
+        List<ManagedRuntime> instances = List.of(start(member()), start(member()));
 
         Flux.fromIterable(instances)
                 .flatMap(each -> each.client(DeclaredJobs.class).start(Map.of("report", "@every 1h")))

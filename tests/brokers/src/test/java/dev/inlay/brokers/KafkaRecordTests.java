@@ -1,12 +1,12 @@
 package dev.inlay.brokers;
 
+import dev.inlay.internal.boot.RuntimeBuilder;
+import dev.inlay.internal.boot.ManagedRuntime;
 import static dev.inlay.testkit.component.Calls.await;
 import static dev.inlay.testkit.component.Calls.result;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.inlay.InlayRuntime;
-import dev.inlay.InlayRuntimes;
 import dev.inlay.RuntimeOptions;
 import dev.inlay.internal.app.AppHealth;
 import dev.inlay.message.InvokeResponse;
@@ -193,7 +193,7 @@ class KafkaRecordTests {
                   - {name: initialOffset, value: oldest}
                 """.formatted(server.address()));
         List<String> events = new CopyOnWriteArrayList<>();
-        InlayRuntime runtime = InlayRuntimes.builder(
+        ManagedRuntime runtime = new RuntimeBuilder(
                         RuntimeOptions.of("app").withHostAddress("127.0.0.1").withResourcesPaths(List.of(folder)))
                 .build();
         try {

@@ -1,5 +1,7 @@
 package dev.inlay.brokers;
 
+import dev.inlay.internal.boot.RuntimeBuilder;
+import dev.inlay.internal.boot.ManagedRuntime;
 import static dev.inlay.testkit.component.Calls.await;
 import static dev.inlay.testkit.component.Calls.failureOf;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -7,8 +9,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.rabbitmq.client.AMQP.BasicProperties;
 import com.rabbitmq.client.Channel;
 import com.rabbitmq.client.Connection;
-import dev.inlay.InlayRuntime;
-import dev.inlay.InlayRuntimes;
 import dev.inlay.RuntimeOptions;
 import dev.inlay.internal.app.AppHealth;
 import dev.inlay.internal.pubsub.RawTopicClient;
@@ -81,7 +81,7 @@ class RabbitDeadLetterTests extends RabbitFixture {
             }
         };
         MessageBroker broker = open(TOPIC_EXCHANGE);
-        InlayRuntime runtime = InlayRuntimes.builder(
+        ManagedRuntime runtime = new RuntimeBuilder(
                         RuntimeOptions.of("app").withHostAddress("127.0.0.1").withResourcesPaths(List.of(folder)))
                 .build();
         try {

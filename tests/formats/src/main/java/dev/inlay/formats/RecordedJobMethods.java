@@ -1,8 +1,8 @@
 package dev.inlay.formats;
 
+import dev.inlay.internal.boot.ManagedRuntime;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import dev.inlay.InlayRuntime;
 import dev.inlay.internal.call.Invocation;
 import dev.inlay.internal.call.MethodInvoker;
 import dev.inlay.internal.job.run.JobDefinition;
@@ -23,7 +23,7 @@ public final class RecordedJobMethods {
     private RecordedJobMethods() {}
 
     /** Returns a list that gets the method, the data and the stored context of each call. */
-    public static List<String> addTo(InlayRuntime runtime) {
+    public static List<String> addTo(ManagedRuntime runtime) {
         List<String> calls = new CopyOnWriteArrayList<>();
         for (String name : List.of("Mailer.send", "Mailer.print", "Mailer.fax", "invoice-*")) {
             boolean isDurable = !name.endsWith("*");

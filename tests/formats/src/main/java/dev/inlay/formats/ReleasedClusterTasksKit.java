@@ -1,11 +1,11 @@
 package dev.inlay.formats;
 
+import dev.inlay.internal.boot.ManagedRuntime;
 import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.tuple;
 import static org.awaitility.Awaitility.await;
 
-import dev.inlay.InlayRuntime;
 import dev.inlay.internal.app.AppHealth;
 import dev.inlay.internal.schedule.FailedTrigger;
 import dev.inlay.internal.schedule.FailedTriggers;
@@ -20,7 +20,7 @@ public abstract class ReleasedClusterTasksKit extends StoredClusterTasksKit {
 
     @Test
     final void aFailedTaskKeepsItsLogAndCanBeRetriedWithItsContext() throws Exception {
-        InlayRuntime runtime = memberAt("2026-11-02T08:20:00Z");
+        ManagedRuntime runtime = memberAt("2026-11-02T08:20:00Z");
         List<String> calls = RecordedJobMethods.addTo(runtime);
         runtime.start()
                 .then(runtime.serve(null))

@@ -1,11 +1,11 @@
 package dev.inlay.formats;
 
+import dev.inlay.internal.boot.ManagedRuntime;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.tuple;
 
-import dev.inlay.InlayRuntime;
 import dev.inlay.RuntimeOptions;
 import dev.inlay.codec.JsonCodec;
 import dev.inlay.component.AppIdentity;
@@ -122,7 +122,7 @@ public abstract class StoredClusterKit {
         ClusterStore store = open(metadata);
         String keys = get(store.document("keys"));
         // By the real clock, which the handshake uses; the authority never expires.
-        InlayRuntime member = new RuntimeBuilder(RuntimeOptions.of("shipping")
+        ManagedRuntime member = new RuntimeBuilder(RuntimeOptions.of("shipping")
                         .withNamespace("sales")
                         .withHostAddress("127.0.0.1")
                         .withInternalListenAddress("127.0.0.1"))

@@ -1,11 +1,11 @@
 package dev.inlay.formats;
 
+import dev.inlay.internal.boot.ManagedRuntime;
 import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.tuple;
 import static org.awaitility.Awaitility.await;
 
-import dev.inlay.InlayRuntime;
 import dev.inlay.RuntimeOptions;
 import dev.inlay.component.ComponentFactory;
 import dev.inlay.component.ComponentManifest;
@@ -67,7 +67,7 @@ public abstract class StoredClusterTasksKit {
 
     @Test
     final void schedulesPausesRatesAndRunsOpenWithAllTheirFields() throws Exception {
-        InlayRuntime runtime = memberAt("2026-11-02T08:20:00Z");
+        ManagedRuntime runtime = memberAt("2026-11-02T08:20:00Z");
         RecordedJobMethods.addTo(runtime);
         runtime.start().block(LIMIT);
         BlockingJobClient jobs = runtime.client(JobClient.class).blocking();
@@ -116,7 +116,7 @@ public abstract class StoredClusterTasksKit {
 
     @Test
     final void theJobsOfEachQueueRunWithTheirDataAndTheirContext() throws Exception {
-        InlayRuntime runtime = memberAt("2026-11-02T09:00:00Z");
+        ManagedRuntime runtime = memberAt("2026-11-02T09:00:00Z");
         List<String> calls = RecordedJobMethods.addTo(runtime);
         BlockingJobClient jobs = runtime.client(JobClient.class).blocking();
         String tomorrow = TaskNames.of("Mailer.print", "ann@example.com");
@@ -149,10 +149,10 @@ public abstract class StoredClusterTasksKit {
                         "Mailer.print [\"later\"] {mdc.tenant=north}");
     }
 
-    final InlayRuntime memberAt(String time) throws Exception {
+    final ManagedRuntime memberAt(String time) throws Exception {
         Map<String, String> metadata = load();
         KilledWriter.expel(factory(), metadata, "sales");
-        InlayRuntime member = new RuntimeBuilder(RuntimeOptions.of("shop")
+        ManagedRuntime member = new RuntimeBuilder(RuntimeOptions.of("shop")
                         .withNamespace("sales")
                         .withHostAddress("127.0.0.1")
                         .withInternalListenAddress("127.0.0.1"))

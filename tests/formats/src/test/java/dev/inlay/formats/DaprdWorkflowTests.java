@@ -1,5 +1,6 @@
 package dev.inlay.formats;
 
+import dev.inlay.internal.boot.ManagedRuntime;
 import static dev.inlay.formats.LoadedStore.LIMIT;
 import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -8,7 +9,6 @@ import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import com.google.protobuf.StringValue;
-import dev.inlay.InlayRuntime;
 import dev.inlay.RuntimeOptions;
 import dev.inlay.internal.app.AppHealth;
 import dev.inlay.internal.boot.RuntimeBuilder;
@@ -217,7 +217,7 @@ class DaprdWorkflowTests {
     private WorkflowCalls inlay(String appId, SampleWorker worker) throws IOException {
         Path resources = Files.createTempDirectory(folder, "inlay");
         Files.writeString(resources.resolve("store.yaml"), store(appId));
-        InlayRuntime runtime = new RuntimeBuilder(RuntimeOptions.of(appId)
+        ManagedRuntime runtime = new RuntimeBuilder(RuntimeOptions.of(appId)
                         .withHostAddress("127.0.0.1")
                         .withInternalListenAddress("127.0.0.1")
                         .withResourcesPaths(List.of(resources))

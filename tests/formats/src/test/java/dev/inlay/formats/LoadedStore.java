@@ -1,7 +1,7 @@
 package dev.inlay.formats;
 
-import dev.inlay.InlayRuntime;
-import dev.inlay.InlayRuntimes;
+import dev.inlay.internal.boot.RuntimeBuilder;
+import dev.inlay.internal.boot.ManagedRuntime;
 import dev.inlay.RuntimeOptions;
 import dev.inlay.component.ComponentFactory;
 import dev.inlay.component.ComponentManifest;
@@ -40,7 +40,7 @@ final class LoadedStore implements AutoCloseable {
     private final TimeSource time;
     private final @Nullable EmbeddedRedis redis;
     private final StateStore direct;
-    private @Nullable InlayRuntime runtime;
+    private @Nullable ManagedRuntime runtime;
 
     /** @param now the time of all who use it */
     LoadedStore(String fixture, Path folder, String now) throws IOException, SQLException {
@@ -80,28 +80,28 @@ final class LoadedStore implements AutoCloseable {
                 .withInitTimeout(LIMIT);
     }
 
-    InlayRuntime start(ComponentManifest... components) {
+    ManagedRuntime start(ComponentManifest... components) {
         return start(builder(), components);
     }
 
     /** With one more type of components. */
-    InlayRuntime start(ComponentFactory factory, ComponentManifest... components) {
+    ManagedRuntime start(ComponentFactory factory, ComponentManifest... components) {
         List<ComponentFactory> factories = new ArrayList<>(List.of(factory));
         ServiceLoader.load(ComponentFactory.class).forEach(factories::add);
         return start(builder().factories(factories), components);
     }
 
-    private InlayRuntimes.Builder builder() {
-        return InlayRuntimes.builder(
+    private RuntimeBuilder builder() {
+        return new RuntimeBuilder(
                         RuntimeOptions.of("shop").withHostAddress("127.0.0.1").withInternalListenAddress("127.0.0.1"))
                 .time(time);
     }
 
-    private InlayRuntime start(InlayRuntimes.Builder builder, ComponentManifest... components) {
+    private ManagedRuntime start(RuntimeBuilder builder, ComponentManifest... components) {
         for (ComponentManifest component : components) {
             builder.component(component);
         }
-        InlayRuntime built = builder.build();
+        ManagedRuntime built = builder.build();
         runtime = built;
         built.start().block(LIMIT);
         return built;

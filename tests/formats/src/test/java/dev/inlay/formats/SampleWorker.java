@@ -1,7 +1,7 @@
 package dev.inlay.formats;
 
+import dev.inlay.internal.boot.ManagedRuntime;
 import com.google.protobuf.StringValue;
-import dev.inlay.InlayRuntime;
 import dev.inlay.internal.network.grpc.ReactiveCalls;
 import dev.inlay.internal.workflow.LazyWorkflows;
 import dev.inlay.internal.workflow.WorkerStreams;
@@ -31,7 +31,7 @@ record SampleWorker(String name, String otherApp, String unanswered) {
         this(name, "warehouse", "none");
     }
 
-    Disposable connect(InlayRuntime runtime) {
+    Disposable connect(ManagedRuntime runtime) {
         WorkerStreams streams = runtime.client(LazyWorkflows.class).engine().workers();
         return streams.connect().subscribe(item -> run(item, streams::reply, streams::reply));
     }

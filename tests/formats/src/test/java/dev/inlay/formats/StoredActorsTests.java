@@ -1,5 +1,6 @@
 package dev.inlay.formats;
 
+import dev.inlay.internal.boot.ManagedRuntime;
 import static dev.inlay.formats.LoadedStore.LIMIT;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static java.util.Objects.requireNonNull;
@@ -7,7 +8,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.tuple;
 import static org.awaitility.Awaitility.await;
 
-import dev.inlay.InlayRuntime;
 import dev.inlay.actor.Actor;
 import dev.inlay.actor.ActorClient;
 import dev.inlay.actor.ActorKey;
@@ -77,7 +77,7 @@ class StoredActorsTests {
     void theReminderOfAnOutboxSendsTheEventAndMakesTheChangesThatTheReleaseHasCommitted() throws Exception {
         try (LoadedStore store = new LoadedStore("cedbf669/actor-outbox.sql", folder, "2026-11-02T08:00:10Z")) {
             RecordingBroker broker = new RecordingBroker();
-            InlayRuntime runtime = host(store.start(broker, store.manifest(), broker.manifest("pubsub")));
+            ManagedRuntime runtime = host(store.start(broker, store.manifest(), broker.manifest("pubsub")));
 
             await().pollInterval(Duration.ofMillis(10)).atMost(LIMIT).untilAsserted(() -> assertThat(reminders(runtime))
                     .extracting(reminder -> reminder.key().name())
@@ -130,7 +130,7 @@ class StoredActorsTests {
     void aDeclaredReminderThatHasEndedInTheSameEpochIsNotCreatedAgain() throws Exception {
         try (LoadedStore store = new LoadedStore(REMINDERS, folder, NOTHING_DUE)) {
             String declared = store.text("shop||Cart||42||inlay-reminders");
-            InlayRuntime runtime = host(store.start(store.manifest()));
+            ManagedRuntime runtime = host(store.start(store.manifest()));
             deleteTheReminder(runtime);
 
             assertThat(addOne(runtime)).isEqualTo(7);
@@ -147,7 +147,7 @@ class StoredActorsTests {
         try (LoadedStore store = new LoadedStore(REMINDERS, folder, NOTHING_DUE)) {
             String record = "shop||dapr.internal.jobs-scheduler||record";
             store.replace(record, store.text(record).replace(EPOCH, "later"));
-            InlayRuntime runtime = host(store.start(store.manifest()));
+            ManagedRuntime runtime = host(store.start(store.manifest()));
             deleteTheReminder(runtime);
 
             assertThat(addOne(runtime)).isEqualTo(7);
@@ -166,7 +166,7 @@ class StoredActorsTests {
             String reminder = "shop||dapr.internal.jobs||actor||Cart||42||expire";
             String etag = store.get(reminder).etag();
             assertThat(store.text("shop||Cart||42||total")).endsWith("||key-2026");
-            InlayRuntime runtime = host(store.start(
+            ManagedRuntime runtime = host(store.start(
                     ComponentManifest.of(
                             "secrets",
                             "secretstores.local.file",
@@ -186,25 +186,25 @@ class StoredActorsTests {
         }
     }
 
-    private static void deleteTheReminder(InlayRuntime runtime) {
+    private static void deleteTheReminder(ManagedRuntime runtime) {
         assertThat(reminders(runtime)).hasSize(1);
         runtime.client(RawActorClient.class).deleteReminder(CART, "expire").block(LIMIT);
     }
 
-    private static List<JobSpec> reminders(InlayRuntime runtime) {
+    private static List<JobSpec> reminders(ManagedRuntime runtime) {
         return requireNonNull(runtime.client(RawActorClient.class)
                 .listReminders(CART)
                 .collectList()
                 .block(LIMIT));
     }
 
-    private static int addOne(InlayRuntime runtime) {
+    private static int addOne(ManagedRuntime runtime) {
         return requireNonNull(runtime.client(ActorClient.class)
                 .invoke(CART, "addOne", null, Integer.class)
                 .block(LIMIT));
     }
 
-    private static InlayRuntime host(InlayRuntime runtime) {
+    private static ManagedRuntime host(ManagedRuntime runtime) {
         ActorClass type = new ActorClass(Cart.class);
         runtime.client(ActorRegistry.class)
                 .register(

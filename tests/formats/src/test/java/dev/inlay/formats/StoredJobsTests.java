@@ -1,11 +1,11 @@
 package dev.inlay.formats;
 
+import dev.inlay.internal.boot.ManagedRuntime;
 import static dev.inlay.formats.LoadedStore.LIMIT;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
-import dev.inlay.InlayRuntime;
 import dev.inlay.actor.Actor;
 import dev.inlay.actor.ActorClient;
 import dev.inlay.actor.ActorKey;
@@ -101,7 +101,7 @@ class StoredJobsTests {
     @ValueSource(strings = {SQLITE, REDIS})
     void jobsAndRemindersOpenWithAllTheirFields(String fixture) throws Exception {
         try (LoadedStore store = new LoadedStore(fixture, folder, NOTHING_DUE)) {
-            InlayRuntime runtime = start(store);
+            ManagedRuntime runtime = start(store);
             RawJobClient jobs = runtime.client(RawJobClient.class);
             JobTarget cart = JobTarget.actor("Cart", "42");
             FailurePolicy untilDone = new FailurePolicy.Constant(Duration.ofSeconds(10), null);
@@ -182,7 +182,7 @@ class StoredJobsTests {
     void anActorWithANewerListOfRemindersIsNotActivated() throws Exception {
         try (LoadedStore store = new LoadedStore(SQLITE, folder, NOTHING_DUE)) {
             store.replace("shop||Cart||42||inlay-reminders", "{\"version\":99}");
-            InlayRuntime runtime = start(store);
+            ManagedRuntime runtime = start(store);
 
             assertThatThrownBy(() -> addOne(runtime))
                     .hasMessageContainingAll("inlay-reminders", "format version 99", "up to 1", "cure:");
@@ -192,15 +192,15 @@ class StoredJobsTests {
         }
     }
 
-    private static String addOne(InlayRuntime runtime) {
+    private static String addOne(ManagedRuntime runtime) {
         return String.valueOf(runtime.client(ActorClient.class)
                 .invoke(CART, "addOne", null, String.class)
                 .block(LIMIT));
     }
 
     /** With an application whose jobs fail. */
-    private static InlayRuntime start(LoadedStore store) {
-        InlayRuntime runtime = store.start(store.manifest());
+    private static ManagedRuntime start(LoadedStore store) {
+        ManagedRuntime runtime = store.start(store.manifest());
         ActorClass type = new ActorClass(Cart.class);
         runtime.client(ActorRegistry.class)
                 .register(

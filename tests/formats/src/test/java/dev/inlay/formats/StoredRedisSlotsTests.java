@@ -1,13 +1,13 @@
 package dev.inlay.formats;
 
+import dev.inlay.internal.boot.RuntimeBuilder;
+import dev.inlay.internal.boot.ManagedRuntime;
 import static dev.inlay.formats.LoadedStore.LIMIT;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.tuple;
 
-import dev.inlay.InlayRuntime;
-import dev.inlay.InlayRuntimes;
 import dev.inlay.RuntimeOptions;
 import dev.inlay.actor.ActorKey;
 import dev.inlay.component.ComponentManifest;
@@ -48,7 +48,7 @@ class StoredRedisSlotsTests {
     @AutoClose
     private static EmbeddedRedis node;
 
-    private InlayRuntime runtime;
+    private ManagedRuntime runtime;
 
     /** One node is enough: it refuses a script with keys of two slots, as each node does. */
     @BeforeAll
@@ -117,7 +117,7 @@ class StoredRedisSlotsTests {
         RedisScript.load(new Fixture(fixture), node);
         Map<String, String> metadata = new HashMap<>(more);
         metadata.putAll(Map.of("redisHost", node.address(), "redisType", "cluster"));
-        runtime = InlayRuntimes.builder(
+        runtime = new RuntimeBuilder(
                         RuntimeOptions.of("shop").withHostAddress("127.0.0.1").withInternalListenAddress("127.0.0.1"))
                 .time(StoppedClock.at("2026-11-02T08:00:00Z"))
                 .component(ComponentManifest.of("store", type, "v1", metadata, ResourceSource.of("test"))

@@ -1,10 +1,10 @@
 package dev.inlay.formats;
 
+import dev.inlay.internal.boot.ManagedRuntime;
 import static dev.inlay.formats.LoadedStore.LIMIT;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.inlay.InlayRuntime;
 import dev.inlay.internal.app.AppHealth;
 import dev.inlay.internal.time.DetachedThreads;
 import dev.inlay.internal.workflow.LazyWorkflows;
@@ -84,7 +84,7 @@ class StoredWorkflowClassTests {
         }
     }
 
-    private static BlockingWorkflowClient host(InlayRuntime runtime, Files files) {
+    private static BlockingWorkflowClient host(ManagedRuntime runtime, Files files) {
         LazyWorkflows block = runtime.client(LazyWorkflows.class);
         Proxies interfaces = new Proxies() {
             @Override

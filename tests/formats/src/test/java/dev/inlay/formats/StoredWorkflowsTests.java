@@ -1,10 +1,10 @@
 package dev.inlay.formats;
 
+import dev.inlay.internal.boot.ManagedRuntime;
 import static dev.inlay.formats.LoadedStore.LIMIT;
 import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.inlay.InlayRuntime;
 import dev.inlay.internal.app.AppHealth;
 import dev.inlay.protocol.internal.workflow.OrchestrationStatus;
 import dev.inlay.protocol.internal.workflow.WorkflowMetadata;
@@ -43,7 +43,7 @@ class StoredWorkflowsTests {
 
     /** Checks and finishes the workflows that both fixtures have. */
     private static WorkflowCalls open(LoadedStore store, String writer) {
-        InlayRuntime runtime = store.start(store.manifest());
+        ManagedRuntime runtime = store.start(store.manifest());
         runtime.startInbound(AppHealth.alwaysHealthy()).block(LIMIT);
         WorkflowCalls calls = new WorkflowCalls(runtime);
         WorkflowMetadata order = requireNonNull(calls.client().status("order").block(LIMIT));

@@ -1,11 +1,11 @@
 package dev.inlay.formats;
 
+import dev.inlay.internal.boot.ManagedRuntime;
 import static dev.inlay.formats.LoadedStore.LIMIT;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
-import dev.inlay.InlayRuntime;
 import dev.inlay.RuntimeOptions;
 import dev.inlay.component.ComponentManifest;
 import dev.inlay.component.ResourceSource;
@@ -127,7 +127,7 @@ class WorkflowAccessTests {
     }
 
     private WorkflowCalls member(String appId, EmbeddedRedis redis) throws IOException {
-        InlayRuntime runtime = new RuntimeBuilder(RuntimeOptions.of(appId)
+        ManagedRuntime runtime = new RuntimeBuilder(RuntimeOptions.of(appId)
                         .withHostAddress("127.0.0.1")
                         .withInternalListenAddress("127.0.0.1")
                         .withResourcesPaths(List.of(Files.createDirectories(folder.resolve(appId)))))

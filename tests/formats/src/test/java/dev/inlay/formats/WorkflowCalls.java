@@ -1,10 +1,10 @@
 package dev.inlay.formats;
 
+import dev.inlay.internal.boot.ManagedRuntime;
 import static dev.inlay.formats.LoadedStore.LIMIT;
 import static java.util.Objects.requireNonNull;
 
 import com.google.protobuf.StringValue;
-import dev.inlay.InlayRuntime;
 import dev.inlay.internal.workflow.LazyWorkflows;
 import dev.inlay.internal.workflow.Workflows;
 import dev.inlay.protocol.internal.workflow.CreateInstanceRequest;
@@ -15,7 +15,7 @@ import java.util.function.Predicate;
 /** Blocking calls of the workflows of a runtime. */
 record WorkflowCalls(Workflows client) {
 
-    WorkflowCalls(InlayRuntime runtime) {
+    WorkflowCalls(ManagedRuntime runtime) {
         this(runtime.client(LazyWorkflows.class).engine().client());
     }
 

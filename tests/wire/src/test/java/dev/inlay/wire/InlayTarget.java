@@ -1,6 +1,6 @@
 package dev.inlay.wire;
 
-import dev.inlay.InlayRuntime;
+import dev.inlay.internal.boot.ManagedRuntime;
 import dev.inlay.RuntimeOptions;
 import dev.inlay.component.AppIdentity;
 import dev.inlay.component.ComponentManifest;
@@ -41,7 +41,7 @@ final class InlayTarget implements WireTarget {
     private final EchoApplication application;
     private final LoopResources loops = LoopResources.create("wire");
     private final HttpAppChannel channel;
-    private final InlayRuntime runtime;
+    private final ManagedRuntime runtime;
     private final HttpApiServer server;
 
     /** Starts a runtime that calls its application over HTTP, as a sidecar does. */

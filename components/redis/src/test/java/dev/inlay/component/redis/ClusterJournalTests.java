@@ -1,11 +1,11 @@
 package dev.inlay.component.redis;
 
+import dev.inlay.internal.boot.ManagedRuntime;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
-import dev.inlay.InlayRuntime;
 import dev.inlay.RuntimeOptions;
 import dev.inlay.actor.ActorKey;
 import dev.inlay.component.ComponentManifest;
@@ -61,7 +61,7 @@ class ClusterJournalTests {
 
     private static TestCluster cluster;
 
-    private final List<InlayRuntime> runtimes = new ArrayList<>();
+    private final List<ManagedRuntime> runtimes = new ArrayList<>();
 
     /** The names of a value on the node of the fence, and of one on the other node. */
     private final String near = name(true);
@@ -367,7 +367,7 @@ class ClusterJournalTests {
     private RawActorClient start() {
         Map<String, String> metadata =
                 Map.of("redisHost", cluster.left().address(), "redisType", "cluster", "actorStateStore", "true");
-        InlayRuntime runtime = new RuntimeBuilder(RuntimeOptions.of("shop").withHostAddress("127.0.0.1"))
+        ManagedRuntime runtime = new RuntimeBuilder(RuntimeOptions.of("shop").withHostAddress("127.0.0.1"))
                 .withoutSecondInstanceProbe()
                 .factories(List.of(new RedisStateStoreFactory()))
                 .component(ComponentManifest.of(

@@ -1,5 +1,6 @@
 package dev.inlay.component.redis;
 
+import dev.inlay.internal.boot.ManagedRuntime;
 import static dev.inlay.component.redis.TestRuntimes.LIMIT;
 import static dev.inlay.component.redis.TestRuntimes.manifest;
 import static dev.inlay.component.redis.TestRuntimes.ok;
@@ -13,7 +14,6 @@ import static org.awaitility.Awaitility.await;
 import ch.qos.logback.classic.Logger;
 import ch.qos.logback.classic.spi.ILoggingEvent;
 import ch.qos.logback.core.read.ListAppender;
-import dev.inlay.InlayRuntime;
 import dev.inlay.RuntimeOptions;
 import dev.inlay.actor.ActorKey;
 import dev.inlay.component.Component;
@@ -133,7 +133,7 @@ class ClusterTlsTests {
         return member(options(appId), 0, keys);
     }
 
-    private InlayRuntime start(RuntimeBuilder builder) {
+    private ManagedRuntime start(RuntimeBuilder builder) {
         return runtimes.start(builder, "", request -> {
             calls.incrementAndGet();
             return (request.method().equals("slow") ? slowCall.asMono() : Mono.<Void>empty())
@@ -145,12 +145,12 @@ class ClusterTlsTests {
         return call.flatMap(response -> response.body().toBytes(1024)).map(bytes -> new String(bytes, UTF_8));
     }
 
-    private static Mono<String> call(InlayRuntime caller, String appId, String method) {
+    private static Mono<String> call(ManagedRuntime caller, String appId, String method) {
         return text(caller.client(InvokeClient.class)
                 .exchange(new InvokeRequest(appId, "POST", method).withBody(MessageBody.of(PAYLOAD.getBytes(UTF_8)))));
     }
 
-    private static void awaitGreeting(InlayRuntime caller, String appId) {
+    private static void awaitGreeting(ManagedRuntime caller, String appId) {
         await().atMost(LIMIT)
                 .pollDelay(Duration.ZERO)
                 .ignoreExceptions()
@@ -158,7 +158,7 @@ class ClusterTlsTests {
                         .isEqualTo("hello " + caller.app().appId()));
     }
 
-    private static int portOf(InlayRuntime runtime) {
+    private static int portOf(ManagedRuntime runtime) {
         return Objects.requireNonNull(runtime.internalAddress()).port();
     }
 
@@ -168,7 +168,7 @@ class ClusterTlsTests {
                 .defaultNameResolver(manifest("fixed", "nameresolution.fixed", Map.of()));
     }
 
-    private ManagedChannel connect(InlayRuntime runtime, ChannelCredentials credentials) {
+    private ManagedChannel connect(ManagedRuntime runtime, ChannelCredentials credentials) {
         ManagedChannel channel = Grpc.newChannelBuilderForAddress("127.0.0.1", portOf(runtime), credentials)
                 .build();
         channels.add(channel);
@@ -216,7 +216,7 @@ class ClusterTlsTests {
 
     @Test
     void membersCallTheActorsOfEachOther() {
-        InlayRuntime first = runtimes.start(member("shop"), "Cart", request -> Mono.just(ok("first")));
+        ManagedRuntime first = runtimes.start(member("shop"), "Cart", request -> Mono.just(ok("first")));
         runtimes.start(member("shop"), "Cart", request -> Mono.just(ok("second")));
 
         Set<String> hosts = new HashSet<>();
@@ -230,14 +230,14 @@ class ClusterTlsTests {
 
     @Test
     void theNetworkDoesNotSeeWhatMembersSend() throws IOException {
-        InlayRuntime bank = start(member("bank"));
-        InlayRuntime open = start(new RuntimeBuilder(options("bank")));
+        ManagedRuntime bank = start(member("bank"));
+        ManagedRuntime open = start(new RuntimeBuilder(options("bank")));
 
         assertThat(bytesOnTheWire(member("shop"), bank)).isNotEmpty().doesNotContain(PAYLOAD, "hello");
         assertThat(bytesOnTheWire(new RuntimeBuilder(options("shop")), open)).contains(PAYLOAD, "hello");
     }
 
-    private String bytesOnTheWire(RuntimeBuilder caller, InlayRuntime callee) throws IOException {
+    private String bytesOnTheWire(RuntimeBuilder caller, ManagedRuntime callee) throws IOException {
         ByteArrayOutputStream wire = new ByteArrayOutputStream();
         try (TcpProxy proxy = TcpProxy.to(portOf(callee))) {
             proxy.copyTo(wire);
@@ -248,8 +248,8 @@ class ClusterTlsTests {
 
     @Test
     void onlyMembersAreAdmitted() {
-        InlayRuntime bank = start(member("bank"));
-        InlayRuntime stranger = start(calling(portOf(bank), member(options("shop"), 1, null)));
+        ManagedRuntime bank = start(member("bank"));
+        ManagedRuntime stranger = start(calling(portOf(bank), member(options("shop"), 1, null)));
         ChannelCredentials anonymous =
                 IdentityTls.anonymousClient(storedAuthority(), PeerMatchers.any(), TimeSource.system());
         TestKeys foreign = TestKeys.of(TestKeys.authority());
@@ -265,9 +265,9 @@ class ClusterTlsTests {
 
     @Test
     void aMemberOfACopyIsRefusedAlthoughItHasTheKeys() {
-        InlayRuntime bank = start(member("bank"));
+        ManagedRuntime bank = start(member("bank"));
         redis.commands().copy(documents(), documents(), CopyArgs.Builder.destinationDb(1));
-        InlayRuntime copy = start(calling(portOf(bank), member(options("shop"), 1, null)));
+        ManagedRuntime copy = start(calling(portOf(bank), member(options("shop"), 1, null)));
         Logger logger = (Logger) LoggerFactory.getLogger("dev.inlay.internal.network.peer.IncomingMemberCalls");
         ListAppender<ILoggingEvent> log = new ListAppender<>();
         log.start();
@@ -346,7 +346,7 @@ class ClusterTlsTests {
     @Test
     void withOwnKeysAndANameResolverAnApplicationOfAnotherDatabaseIsInvoked() {
         TestKeys keys = TestKeys.of(TestKeys.authority());
-        InlayRuntime bank = start(member("bank", keys));
+        ManagedRuntime bank = start(member("bank", keys));
 
         awaitGreeting(start(calling(portOf(bank), member(options("shop"), 1, keys))), "bank");
 
@@ -355,7 +355,7 @@ class ClusterTlsTests {
                 .hasMessageContaining("not in the member list");
     }
 
-    private ManagedChannel connectWithStoredKeys(InlayRuntime runtime) {
+    private ManagedChannel connectWithStoredKeys(ManagedRuntime runtime) {
         return connect(
                 runtime,
                 TestKeys.ofStoredAuthority(storedKeys("certificate"), storedKeys("key"))
@@ -383,17 +383,17 @@ class ClusterTlsTests {
         start(member(withPolicy("bank", folder, "deny", "allow"), 0, null));
 
         awaitGreeting(start(member("shop")), "bank");
-        InlayRuntime other = start(member("other"));
+        ManagedRuntime other = start(member("other"));
         assertThatThrownBy(() -> call(other, "bank", "greet").block(LIMIT))
                 .hasMessageContaining("denied access to id: spiffe://public/ns/default/other");
     }
 
     @Test
     void aMemberThatStartsWhenTheDatabaseHasLostEverythingIsAccepted() {
-        InlayRuntime bank = start(member("bank"));
+        ManagedRuntime bank = start(member("bank"));
 
         redis.commands().flushall();
-        InlayRuntime shop = start(member("shop"));
+        ManagedRuntime shop = start(member("shop"));
 
         awaitGreeting(shop, "bank");
         awaitGreeting(bank, "shop");
@@ -401,8 +401,8 @@ class ClusterTlsTests {
 
     @Test
     void deletingTheKeysLocksOutWhoeverHasThemAndFailsNoCallInProgress() throws Exception {
-        InlayRuntime bank = start(member("bank"));
-        InlayRuntime shop = start(member("shop"));
+        ManagedRuntime bank = start(member("bank"));
+        ManagedRuntime shop = start(member("shop"));
         ManagedChannel holder = connectWithStoredKeys(bank);
         assertThat(isAdmitted(holder)).isTrue();
         CompletableFuture<String> inProgress = call(shop, "bank", "slow").toFuture();
@@ -424,7 +424,7 @@ class ClusterTlsTests {
                         .withInitTimeout(Duration.ofMillis(300)),
                 Duration.ofSeconds(2),
                 null);
-        InlayRuntime runtime =
+        ManagedRuntime runtime =
                 runtimes.build(new RuntimeBuilder(options("bank").withInternalGrpcPort(ports.get(1)))
                         .factories(List.of(new RedisClusterStoreFactory()))
                         .cluster(settings));
@@ -439,7 +439,7 @@ class ClusterTlsTests {
     @Test
     void membersWithOrdinaryCertificatesCallEachOtherAndStoreNoKeys() {
         TestKeys keys = TestKeys.of(TestKeys.authority());
-        InlayRuntime bank = start(member("bank", keys));
+        ManagedRuntime bank = start(member("bank", keys));
 
         awaitGreeting(start(member("shop", keys)), "bank");
 
@@ -456,7 +456,7 @@ class ClusterTlsTests {
         TestKeys before = TestKeys.of(TestKeys.authority());
         TestKeys after = TestKeys.of(TestKeys.authority());
         TestKeys.Rotating keys = new TestKeys.Rotating(before);
-        InlayRuntime bank = start(member("bank", keys));
+        ManagedRuntime bank = start(member("bank", keys));
         // Both connections have the same TLS context, which offers to resume the session of the first.
         ChannelCredentials old = before.client();
         assertThat(isAdmitted(connect(bank, old))).isTrue();
@@ -473,7 +473,7 @@ class ClusterTlsTests {
     void policiesDenyMembersWhoseCertificatesHaveNoAppId(@TempDir Path folder) throws IOException {
         TestKeys keys = TestKeys.of(TestKeys.authority());
         start(member(withPolicy("bank", folder, "allow", "deny"), 0, keys));
-        InlayRuntime shop = start(member("shop", keys));
+        ManagedRuntime shop = start(member("shop", keys));
 
         assertThatThrownBy(() -> call(shop, "bank", "greet").block(LIMIT)).hasMessageContaining("denied access");
         assertThat(calls).hasValue(0);

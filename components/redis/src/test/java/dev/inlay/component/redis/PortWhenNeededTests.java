@@ -1,5 +1,6 @@
 package dev.inlay.component.redis;
 
+import dev.inlay.internal.boot.ManagedRuntime;
 import static dev.inlay.component.redis.TestRuntimes.LIMIT;
 import static dev.inlay.component.redis.TestRuntimes.manifest;
 import static dev.inlay.component.redis.TestRuntimes.ok;
@@ -8,7 +9,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
-import dev.inlay.InlayRuntime;
 import dev.inlay.actor.ActorKey;
 import dev.inlay.internal.actor.RawActorClient;
 import dev.inlay.internal.boot.RuntimeBuilder;
@@ -68,14 +68,14 @@ class PortWhenNeededTests {
                         manifest("cluster", "cluster.redis", metadata), ClusterSettings.DEFAULT_LEASE, null));
     }
 
-    private InlayRuntime start(RuntimeBuilder member, String actorType) {
+    private ManagedRuntime start(RuntimeBuilder member, String actorType) {
         return runtimes.start(member, actorType, request -> {
             calls.add(request.method());
             return Mono.just(ok("{}"));
         });
     }
 
-    private InlayRuntime startWithoutPort(String appId, String actorType) {
+    private ManagedRuntime startWithoutPort(String appId, String actorType) {
         return start(member(appId, 0).openPortWhenNeeded(), actorType);
     }
 
@@ -89,7 +89,7 @@ class PortWhenNeededTests {
         assertThat(statuses).hasSize(BURST).containsOnly(200);
     }
 
-    private static List<ClusterStatus.Member> members(InlayRuntime instance) {
+    private static List<ClusterStatus.Member> members(ManagedRuntime instance) {
         return Objects.requireNonNull(instance.clusterStatus()).members();
     }
 
@@ -101,8 +101,8 @@ class PortWhenNeededTests {
 
     @Test
     void instancesOfOneApplicationRunJobsWithoutPortsAndKeys() {
-        InlayRuntime first = startWithoutPort("shop", "");
-        InlayRuntime second = startWithoutPort("shop", "");
+        ManagedRuntime first = startWithoutPort("shop", "");
+        ManagedRuntime second = startWithoutPort("shop", "");
         first.client(JobClient.class)
                 .schedule("report", JobOptions.after(Duration.ofMillis(1)), null)
                 .block(LIMIT);
@@ -110,7 +110,7 @@ class PortWhenNeededTests {
         await().atMost(LIMIT)
                 .until(() -> calls.contains("job/report") && members(first).size() == 2);
 
-        assertThat(List.of(first, second)).allMatch(InlayRuntime::isReady);
+        assertThat(List.of(first, second)).allMatch(ManagedRuntime::isReady);
         assertThat(members(second))
                 .hasSize(2)
                 .allMatch(
@@ -120,8 +120,8 @@ class PortWhenNeededTests {
 
     @Test
     void theFirstCallsOfAnApplicationThatHasJustJoinedSucceed() {
-        InlayRuntime shop = startWithoutPort("shop", "");
-        InlayRuntime command = runtimes.build(member("command", 0).openPortWhenNeeded());
+        ManagedRuntime shop = startWithoutPort("shop", "");
+        ManagedRuntime command = runtimes.build(member("command", 0).openPortWhenNeeded());
         command.start().then(command.serve(null)).block(LIMIT);
 
         assertBurstSucceeds(() -> command.invoke().exchange(new InvokeRequest("shop", "POST", "orders")));
@@ -134,7 +134,7 @@ class PortWhenNeededTests {
 
     @Test
     void anInstanceThatJoinsAnotherApplicationHasItsPortWhenItIsReady() {
-        InlayRuntime billing = start(member("billing", 0), "");
+        ManagedRuntime billing = start(member("billing", 0), "");
 
         assertThat(startWithoutPort("shop", "").internalAddress()).isNotNull();
 
@@ -143,8 +143,8 @@ class PortWhenNeededTests {
 
     @Test
     void actorsOpenThePortOfTheirHostButNotThatOfTheirCaller() {
-        InlayRuntime caller = startWithoutPort("shop", "");
-        InlayRuntime host = startWithoutPort("shop", "Cart");
+        ManagedRuntime caller = startWithoutPort("shop", "");
+        ManagedRuntime host = startWithoutPort("shop", "Cart");
 
         assertBurstSucceeds(() -> caller.client(RawActorClient.class)
                 .invoke(new ActorKey("Cart", "42"), new InvokeRequest("shop", "PUT", "add")));
@@ -155,10 +155,10 @@ class PortWhenNeededTests {
 
     @Test
     void aShutdownWhileThePortOpensLeavesNoPortAndNoMember() {
-        InlayRuntime billing = start(member("billing", 0), "");
+        ManagedRuntime billing = start(member("billing", 0), "");
         for (int round = 0; round < 20; round++) {
             int port = FreePorts.find();
-            InlayRuntime shop = runtimes.build(member("shop", port).openPortWhenNeeded());
+            ManagedRuntime shop = runtimes.build(member("shop", port).openPortWhenNeeded());
             shop.start().block(LIMIT);
             Mono<Void> served =
                     shop.serve(request -> Mono.just(ok("{}"))).onErrorComplete().cache();
@@ -178,7 +178,7 @@ class PortWhenNeededTests {
 
     @Test
     void aCallerWithoutAPortThatFindsNoInstanceNamesTheAppId() {
-        InlayRuntime billing = startWithoutPort("billing", "");
+        ManagedRuntime billing = startWithoutPort("billing", "");
 
         assertThatThrownBy(() ->
                         billing.invoke().get("shop", "orders", String.class).block(LIMIT))

@@ -1,11 +1,11 @@
 package dev.inlay.component.redis;
 
+import dev.inlay.internal.boot.ManagedRuntime;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.catchThrowable;
 import static org.awaitility.Awaitility.await;
 
-import dev.inlay.InlayRuntime;
 import dev.inlay.RuntimeOptions;
 import dev.inlay.component.Component;
 import dev.inlay.internal.app.AppHealth;
@@ -155,7 +155,7 @@ class RedisClusterTests implements WorkflowIndexRules {
     @Test
     void the_outbox_publishes_what_a_transaction_writes(@TempDir Path folder) throws IOException {
         Files.writeString(folder.resolve("components.yaml"), OUTBOX.replace("HOST", left().address()));
-        InlayRuntime runtime = new RuntimeBuilder(
+        ManagedRuntime runtime = new RuntimeBuilder(
                         RuntimeOptions.of("shop").withHostAddress("127.0.0.1").withResourcesPaths(List.of(folder)))
                 .factories(List.of(new RedisStateStoreFactory(), new RedisBrokerFactory()))
                 .build();

@@ -1,5 +1,6 @@
 package dev.inlay.component.redis;
 
+import dev.inlay.internal.boot.ManagedRuntime;
 import static dev.inlay.component.redis.TestRuntimes.LIMIT;
 import static dev.inlay.component.redis.TestRuntimes.manifest;
 import static dev.inlay.component.redis.TestRuntimes.ok;
@@ -7,7 +8,6 @@ import static dev.inlay.component.redis.TestRuntimes.options;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import dev.inlay.InlayRuntime;
 import dev.inlay.actor.ActorClient;
 import dev.inlay.actor.ActorKey;
 import dev.inlay.internal.boot.RuntimeBuilder;
@@ -33,7 +33,7 @@ class SecondInstanceTests {
                 .component(manifest("statestore", "state.redis", Map.of("redisHost", redis.address())));
     }
 
-    private static InlayRuntime start(TestRuntimes runtimes, RuntimeBuilder builder, String actorType) {
+    private static ManagedRuntime start(TestRuntimes runtimes, RuntimeBuilder builder, String actorType) {
         return runtimes.start(builder, actorType, request -> Mono.just(ok("")));
     }
 
@@ -42,22 +42,22 @@ class SecondInstanceTests {
     void aSecondInstanceWithActorsOrJobsWaitsForTheFirstAndOthersWriteNothing() throws IOException {
         try (EmbeddedRedis redis = EmbeddedRedis.start();
                 TestRuntimes runtimes = new TestRuntimes()) {
-            List<InlayRuntime> unconcerned = List.of(
+            List<ManagedRuntime> unconcerned = List.of(
                     start(runtimes, builder(redis, "plain"), ""),
                     start(runtimes, builder(redis, "plain"), ""),
                     start(runtimes, builder(redis, "isolated").withoutSecondInstanceProbe(), "Cart"));
-            InlayRuntime scheduling = start(runtimes, builder(redis, "jobs"), "");
+            ManagedRuntime scheduling = start(runtimes, builder(redis, "jobs"), "");
             scheduling
                     .client(JobClient.class)
                     .schedule("report", JobOptions.after(Duration.ofDays(1)))
                     .block(LIMIT);
-            InlayRuntime hosting = start(runtimes, builder(redis, "actors"), "Cart");
+            ManagedRuntime hosting = start(runtimes, builder(redis, "actors"), "Cart");
             ActorKey cart = new ActorKey("Cart", "1");
             hosting.client(ActorClient.class)
                     .invoke(cart, "add", null, Void.class)
                     .block(LIMIT);
-            InlayRuntime nextScheduling = start(runtimes, builder(redis, "jobs"), "");
-            InlayRuntime nextHosting = start(runtimes, builder(redis, "actors"), "Cart");
+            ManagedRuntime nextScheduling = start(runtimes, builder(redis, "jobs"), "");
+            ManagedRuntime nextHosting = start(runtimes, builder(redis, "actors"), "Cart");
             CompletableFuture<ScheduledJob> read =
                     nextScheduling.client(JobClient.class).get("report").toFuture();
             CompletableFuture<Void> call = nextHosting

@@ -1,8 +1,8 @@
 package dev.inlay.component.redis;
 
+import dev.inlay.internal.boot.ManagedRuntime;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import dev.inlay.InlayRuntime;
 import dev.inlay.InlayRuntimes;
 import dev.inlay.RuntimeOptions;
 import dev.inlay.component.ComponentManifest;
@@ -23,7 +23,7 @@ final class TestRuntimes implements AutoCloseable {
 
     static final Duration LIMIT = Duration.ofSeconds(30);
 
-    private final List<InlayRuntime> all = new ArrayList<>();
+    private final List<ManagedRuntime> all = new ArrayList<>();
 
     static RuntimeOptions options(String appId) {
         return RuntimeOptions.of(appId).withHostAddress("127.0.0.1").withGracePeriod(Duration.ofSeconds(1));
@@ -37,15 +37,15 @@ final class TestRuntimes implements AutoCloseable {
         return new InvokeResponse(200, MessageHeaders.empty(), MessageBody.of(body.getBytes(UTF_8)));
     }
 
-    InlayRuntime build(InlayRuntimes.Builder builder) {
-        InlayRuntime runtime = builder.build();
+    ManagedRuntime build(InlayRuntimes.Builder builder) {
+        ManagedRuntime runtime = builder.build();
         all.add(runtime);
         return runtime;
     }
 
     /** @param actorType the one that the application hosts; empty for none */
-    InlayRuntime start(InlayRuntimes.Builder builder, String actorType, AppChannel application) {
-        InlayRuntime runtime = build(builder);
+    ManagedRuntime start(InlayRuntimes.Builder builder, String actorType, AppChannel application) {
+        ManagedRuntime runtime = build(builder);
         String configuration = actorType.isEmpty() ? "{}" : "{\"entities\":[\"" + actorType + "\"]}";
         runtime.start()
                 .then(runtime.serve(request -> request.method().endsWith("dapr/config")
@@ -58,13 +58,13 @@ final class TestRuntimes implements AutoCloseable {
         return runtime;
     }
 
-    void stop(InlayRuntime runtime) {
+    void stop(ManagedRuntime runtime) {
         all.remove(runtime);
         runtime.stop().block(LIMIT);
     }
 
     @Override
     public void close() {
-        Mono.when(all.stream().map(InlayRuntime::stop).toList()).block(LIMIT);
+        Mono.when(all.stream().map(ManagedRuntime::stop).toList()).block(LIMIT);
     }
 }

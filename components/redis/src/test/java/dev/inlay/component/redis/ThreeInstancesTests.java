@@ -1,5 +1,6 @@
 package dev.inlay.component.redis;
 
+import dev.inlay.internal.boot.ManagedRuntime;
 import static dev.inlay.component.redis.TestRuntimes.LIMIT;
 import static dev.inlay.component.redis.TestRuntimes.manifest;
 import static dev.inlay.component.redis.TestRuntimes.ok;
@@ -8,7 +9,6 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import dev.inlay.InlayRuntime;
 import dev.inlay.actor.ActorKey;
 import dev.inlay.internal.actor.RawActorClient;
 import dev.inlay.internal.boot.RuntimeBuilder;
@@ -59,7 +59,7 @@ class ThreeInstancesTests {
     Path folder;
 
     private TestRedis redis;
-    private List<InlayRuntime> instances;
+    private List<ManagedRuntime> instances;
 
     @BeforeEach
     void start() throws IOException {
@@ -77,7 +77,7 @@ class ThreeInstancesTests {
     }
 
     /** The jobs {@code long} and {@code lost} run until they are released. */
-    private InlayRuntime start(String name) {
+    private ManagedRuntime start(String name) {
         // The first clock is ahead and the last one behind, which must change nothing.
         Duration skew = Duration.ofMinutes(2).multipliedBy(1L - Integer.parseInt(name));
         Map<String, String> metadata = Map.of("redisHost", redis.address());
@@ -95,7 +95,7 @@ class ThreeInstancesTests {
         });
     }
 
-    private static boolean knowsAllHosts(InlayRuntime instance) {
+    private static boolean knowsAllHosts(ManagedRuntime instance) {
         return instance.client(RawActorClient.class).members().size() == 3;
     }
 
@@ -106,7 +106,7 @@ class ThreeInstancesTests {
                 .toList();
     }
 
-    private static String hostOfCart(InlayRuntime caller) {
+    private static String hostOfCart(ManagedRuntime caller) {
         return Objects.requireNonNull(caller.client(RawActorClient.class)
                 .invoke(CART, new InvokeRequest("shop", "PUT", "add"))
                 .flatMap(response -> response.body().toBytes(16))
@@ -138,7 +138,7 @@ class ThreeInstancesTests {
     void anActorHasOneHostAndEachTriggerRunsOnce() {
         String host = hostOfCart(instances.get(0));
         assertThat(instances).extracting(ThreeInstancesTests::hostOfCart).containsOnly(host);
-        InlayRuntime other = instances.get((Integer.parseInt(host) + 1) % 3);
+        ManagedRuntime other = instances.get((Integer.parseInt(host) + 1) % 3);
 
         other.client(RawActorClient.class)
                 .createReminder(job(JobTarget.actor(CART.type(), CART.id()), "expire", 3), false)

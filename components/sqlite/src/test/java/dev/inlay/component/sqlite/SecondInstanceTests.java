@@ -1,10 +1,10 @@
 package dev.inlay.component.sqlite;
 
+import dev.inlay.internal.boot.RuntimeBuilder;
+import dev.inlay.internal.boot.ManagedRuntime;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import dev.inlay.InlayRuntime;
-import dev.inlay.InlayRuntimes;
 import dev.inlay.RuntimeOptions;
 import dev.inlay.component.ComponentManifest;
 import dev.inlay.component.ResourceSource;
@@ -43,10 +43,10 @@ class SecondInstanceTests {
         }
     }
 
-    private static InlayRuntime start(String appId, Path folder) {
+    private static ManagedRuntime start(String appId, Path folder) {
         Map<String, String> metadata =
                 Map.of("connectionString", folder.resolve("state.db").toString());
-        InlayRuntime runtime = InlayRuntimes.builder(RuntimeOptions.of(appId).withHostAddress("127.0.0.1"))
+        ManagedRuntime runtime = new RuntimeBuilder(RuntimeOptions.of(appId).withHostAddress("127.0.0.1"))
                 .openPortWhenNeeded()
                 .defaultActorStore("store")
                 .component(ComponentManifest.of("store", "state.sqlite", "v1", metadata, ResourceSource.of("the test")))
@@ -55,12 +55,12 @@ class SecondInstanceTests {
         return runtime;
     }
 
-    private static Mono<Void> schedule(InlayRuntime runtime, String name) {
+    private static Mono<Void> schedule(ManagedRuntime runtime, String name) {
         return runtime.client(JobClient.class).schedule(name, JobOptions.after(Duration.ofDays(1)));
     }
 
     private void assertTakeover(Runnable endOfTheFirst) {
-        InlayRuntime second = start("shop", folder);
+        ManagedRuntime second = start("shop", folder);
         try {
             CompletableFuture<Void> waiting = schedule(second, "second").toFuture();
             await().atMost(LIMIT).until(() -> second.secondInstanceWarning() != null);
@@ -80,9 +80,9 @@ class SecondInstanceTests {
 
     @Test
     void a_second_instance_waits_until_the_first_has_stopped_and_another_application_does_not() {
-        InlayRuntime first = start("shop", folder);
+        ManagedRuntime first = start("shop", folder);
         schedule(first, "first").block(LIMIT);
-        InlayRuntime other = start("bank", folder);
+        ManagedRuntime other = start("bank", folder);
         schedule(other, "other").then(other.stop()).block(LIMIT);
 
         assertTakeover(() -> first.stop().block(LIMIT));

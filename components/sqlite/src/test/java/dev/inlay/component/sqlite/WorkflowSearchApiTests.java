@@ -1,10 +1,10 @@
 package dev.inlay.component.sqlite;
 
+import dev.inlay.internal.boot.RuntimeBuilder;
+import dev.inlay.internal.boot.ManagedRuntime;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import dev.inlay.InlayRuntime;
-import dev.inlay.InlayRuntimes;
 import dev.inlay.RuntimeOptions;
 import dev.inlay.component.ComponentManifest;
 import dev.inlay.component.ResourceSource;
@@ -42,7 +42,7 @@ class WorkflowSearchApiTests {
     private final LoopResources loops = LoopResources.create("api", 1, true);
 
     @SuppressWarnings("NullAway.Init")
-    private InlayRuntime runtime;
+    private ManagedRuntime runtime;
 
     @SuppressWarnings("NullAway.Init")
     private HttpApiServer api;
@@ -51,7 +51,7 @@ class WorkflowSearchApiTests {
     void startTwoWorkflows() {
         Map<String, String> metadata =
                 Map.of("connectionString", folder.resolve("state.db").toString(), "actorStateStore", "true");
-        runtime = InlayRuntimes.builder(RuntimeOptions.of("my_shop").withHostAddress("127.0.0.1"))
+        runtime = new RuntimeBuilder(RuntimeOptions.of("my_shop").withHostAddress("127.0.0.1"))
                 .component(ComponentManifest.of("store", "state.sqlite", "v1", metadata, ResourceSource.of("the test")))
                 .build();
         ApiOptions options =

@@ -1,5 +1,6 @@
 package dev.inlay.internal.network.invoke;
 
+import dev.inlay.internal.component.ComponentResources;
 import dev.inlay.component.Fault;
 import dev.inlay.component.MetadataItem;
 import dev.inlay.component.ResourceSource;
@@ -57,11 +58,11 @@ record HttpEndpointManifest(
                 resource.name(),
                 baseUrl(spec),
                 spec.items("headers").stream()
-                        .map(header -> MetadataItem.read(header.requiredText("name", "Accept-Language"), header))
+                        .map(header -> ComponentResources.readItem(header.requiredText("name", "Accept-Language"), header))
                         .toList(),
                 List.of(ROOT_CA, CERTIFICATE, PRIVATE_KEY).stream()
                         .filter(tls::has)
-                        .map(field -> MetadataItem.read(field, tls.child(field)))
+                        .map(field -> ComponentResources.readItem(field, tls.child(field)))
                         .toList(),
                 body.child("auth").text("secretStore"),
                 resource.source());

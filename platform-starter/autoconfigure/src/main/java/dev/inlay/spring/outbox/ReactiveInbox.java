@@ -1,10 +1,6 @@
 package dev.inlay.spring.outbox;
 
-import dev.inlay.annotation.InternalApi;
 import dev.inlay.pubsub.CloudEvent;
-import dev.inlay.spring.internal.inbox.InboxTable;
-import dev.inlay.spring.internal.inbox.ReactiveInboxRecord;
-import java.util.List;
 import reactor.core.publisher.Mono;
 
 /**
@@ -14,29 +10,7 @@ import reactor.core.publisher.Mono;
  * <p>A method does its work when its result is subscribed to, and signals the exceptions that it documents as the error
  * of that result. The inbox is thread-safe.
  */
-public final class ReactiveInbox {
-
-    private final List<InboxTable> tables;
-
-    /**
-     * Creates the bean for a single database.
-     *
-     * @param table the table that records the ids
-     */
-    @InternalApi
-    public ReactiveInbox(InboxTable table) {
-        this(List.of(table));
-    }
-
-    /**
-     * Creates the bean. Applications inject the auto-configured bean instead of calling this constructor.
-     *
-     * @param tables one table in each database, of which the one in the caller's transaction is used
-     */
-    @InternalApi
-    public ReactiveInbox(List<InboxTable> tables) {
-        this.tables = List.copyOf(tables);
-    }
+public interface ReactiveInbox {
 
     /**
      * Records an event in the current transaction, and tells whether the event is new. If another transaction is
@@ -47,9 +21,7 @@ public final class ReactiveInbox {
      *     without an id
      * @throws IllegalStateException if there is no transaction
      */
-    public Mono<Boolean> firstTime(CloudEvent<?> event) {
-        return noted(InboxTable.add(event, tables));
-    }
+    Mono<Boolean> firstTime(CloudEvent<?> event);
 
     /**
      * Records an id of your choice in the current transaction, and tells whether the id is new. Use it for events that
@@ -59,11 +31,5 @@ public final class ReactiveInbox {
      * @return {@code true} if no committed transaction has recorded the id
      * @throws IllegalStateException if there is no transaction
      */
-    public Mono<Boolean> firstTime(String id) {
-        return noted(InboxTable.add(id, tables));
-    }
-
-    private static Mono<Boolean> noted(Mono<Boolean> question) {
-        return question.delayUntil(isNew -> isNew ? ReactiveInboxRecord.note() : Mono.empty());
-    }
+    Mono<Boolean> firstTime(String id);
 }

@@ -29,18 +29,9 @@ public record TaskText(
 
     public static final TaskText NONE = new TaskText(null, null, null);
 
-    private static final int MAX_LENGTH = 200;
 
     /** Larger arguments would use up the history. */
     private static final int MAX_KEPT_ARGUMENTS = 256;
-
-    /** A key or a label as it is stored: one short line. */
-    public static String stored(String text) {
-        String line = text.replaceAll("[\\p{Cc}\\p{Cs}]+", " ").strip();
-        return line.codePointCount(0, line.length()) <= MAX_LENGTH
-                ? line
-                : line.substring(0, line.offsetByCodePoints(0, MAX_LENGTH));
-    }
 
     /** Without the key, the arguments of a task stay encrypted, for the application to decrypt. */
     static TaskText of(String job, ListedData data, boolean withArguments, Keyring keys) {

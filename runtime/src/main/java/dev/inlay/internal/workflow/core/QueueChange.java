@@ -1,5 +1,6 @@
 package dev.inlay.internal.workflow.core;
 
+import dev.inlay.workflow.StartOptions;
 import dev.inlay.protocol.internal.workflow.HistoryEvent;
 import dev.inlay.protocol.internal.workflow.QueueRequest;
 import dev.inlay.protocol.internal.workflow.QueueReservation;
@@ -335,7 +336,7 @@ public final class QueueChange {
      * waiters of that key. Returns the priority with which it must enter there again, or 0.
      */
     public int priorityToInherit(Ticket ticket, StoredInstance workflow, QueueRoute route) {
-        int highest = Math.min(waiters.highestPriority(), QueueRoute.MAX_PRIORITY);
+        int highest = Math.min(waiters.highestPriority(), StartOptions.MAX_PRIORITY);
         return highest > Math.max(route.priority(), state.getInheritedPriority())
                         && holds(ticket)
                         && !admitted.contains(ticket)

@@ -1,11 +1,11 @@
 package dev.inlay.internal.actor.typed;
 
+import dev.inlay.internal.boot.ManagedRuntime;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
-import dev.inlay.InlayRuntime;
 import dev.inlay.RuntimeOptions;
 import dev.inlay.actor.ActorKey;
 import dev.inlay.component.ComponentManifest;
@@ -72,7 +72,7 @@ class ActorBlockTests {
     private Path resources;
 
     private final SharedStateStore store = new SharedStateStore();
-    private final List<InlayRuntime> runtimes = new ArrayList<>();
+    private final List<ManagedRuntime> runtimes = new ArrayList<>();
     private final List<String> requests = new CopyOnWriteArrayList<>();
     private final Map<String, Function<InvokeRequest, Mono<InvokeResponse>>> methods = new ConcurrentHashMap<>();
 
@@ -81,15 +81,15 @@ class ActorBlockTests {
         runtimes.forEach(runtime -> runtime.stop().block(LIMIT));
     }
 
-    private InlayRuntime start(String configuration) {
+    private ManagedRuntime start(String configuration) {
         return start(configuration, Telemetry.none());
     }
 
-    private InlayRuntime start(String configuration, Telemetry telemetry) {
+    private ManagedRuntime start(String configuration, Telemetry telemetry) {
         return start(configuration, telemetry, AppHealth.alwaysHealthy());
     }
 
-    private InlayRuntime start(String configuration, Telemetry telemetry, AppHealth health) {
+    private ManagedRuntime start(String configuration, Telemetry telemetry, AppHealth health) {
         AppChannel application = request -> {
             if (request.method().equals("dapr/config")) {
                 return Mono.just(response(200, configuration));
@@ -99,7 +99,7 @@ class ActorBlockTests {
             return methods.getOrDefault(method, any -> Mono.just(response(200, "\"done\"")))
                     .apply(request);
         };
-        InlayRuntime runtime = new RuntimeBuilder(
+        ManagedRuntime runtime = new RuntimeBuilder(
                         RuntimeOptions.of("shop").withHostAddress("127.0.0.1").withResourcesPaths(List.of(resources)))
                 .withoutSecondInstanceProbe()
                 .factories(List.of(store))
@@ -124,7 +124,7 @@ class ActorBlockTests {
                 status, MessageHeaders.empty(), MessageBody.of(body.getBytes(StandardCharsets.UTF_8)));
     }
 
-    private static Mono<String> invoke(InlayRuntime runtime, ActorKey actor, String method) {
+    private static Mono<String> invoke(ManagedRuntime runtime, ActorKey actor, String method) {
         return runtime.client(RawActorClient.class)
                 .invoke(actor, new InvokeRequest("", "POST", method))
                 .flatMap(response -> response.body().toBytes(1 << 20))
@@ -159,7 +159,7 @@ class ActorBlockTests {
                 return states.asFlux();
             }
         };
-        InlayRuntime runtime = start(CONFIGURATION, Telemetry.none(), health);
+        ManagedRuntime runtime = start(CONFIGURATION, Telemetry.none(), health);
         RawActorClient actors = runtime.client(RawActorClient.class);
         assertThat(actors.status().phase()).isEqualTo(ActorRuntimeStatus.Phase.INITIALIZING);
         states.tryEmitNext(true);
@@ -168,7 +168,7 @@ class ActorBlockTests {
 
     @Test
     void anActorEndsIfASaveWasCancelledThatTheStoreMayStillExecute() {
-        InlayRuntime runtime = start(CONFIGURATION);
+        ManagedRuntime runtime = start(CONFIGURATION);
         RawActorClient actors = runtime.client(RawActorClient.class);
         invoke(runtime, ACTOR, "add").block(LIMIT);
         actors.changeState(ACTOR, List.of(set("a", "1"), set("b", "1"))).block(LIMIT);
@@ -185,7 +185,7 @@ class ActorBlockTests {
 
     @Test
     void aCallReachesTheActorAtItsRoute() {
-        InlayRuntime runtime = start(CONFIGURATION);
+        ManagedRuntime runtime = start(CONFIGURATION);
         assertThat(invoke(runtime, ACTOR, "add").block(LIMIT)).isEqualTo("\"done\"");
         assertThat(requests).containsExactly("PUT actors/Cart/42/method/add");
         assertThat(runtime.client(RawActorClient.class).status().activeActors()).isEqualTo(Map.of("Cart", 1));
@@ -193,7 +193,7 @@ class ActorBlockTests {
 
     @Test
     void callsOfOneActorWaitForEachOtherAndThoseOfOthersDoNot() {
-        InlayRuntime runtime = start(CONFIGURATION);
+        ManagedRuntime runtime = start(CONFIGURATION);
         Sinks.One<InvokeResponse> pending = Sinks.one();
         methods.put("slow", request -> pending.asMono());
         Mono<String> slow = invoke(runtime, ACTOR, "slow").cache();
@@ -210,7 +210,7 @@ class ActorBlockTests {
 
     @Test
     void stateIsKeptUnderTheKeysOfDapr() {
-        InlayRuntime runtime = start(CONFIGURATION);
+        ManagedRuntime runtime = start(CONFIGURATION);
         RawActorClient actors = runtime.client(RawActorClient.class);
         methods.put(
                 "add",
@@ -237,7 +237,7 @@ class ActorBlockTests {
                     components:
                       statestore: {outbound: {retry: often}}
                 """);
-        InlayRuntime runtime = start(CONFIGURATION);
+        ManagedRuntime runtime = start(CONFIGURATION);
         RawActorClient actors = runtime.client(RawActorClient.class);
         increment(runtime);
         String etag = actors.getState(ACTOR, "total").block(LIMIT).etag();
@@ -264,8 +264,8 @@ class ActorBlockTests {
     @Test
     void anActivationThatHasLostItsPlaceCannotWriteAndIsReplaced() {
         // Without placement, each runtime believes that the actor is here.
-        InlayRuntime first = start(CONFIGURATION);
-        InlayRuntime second = start(CONFIGURATION);
+        ManagedRuntime first = start(CONFIGURATION);
+        ManagedRuntime second = start(CONFIGURATION);
         increment(first);
         increment(second);
         assertThat(store.text("shop||Cart||42||total")).isEqualTo("2");
@@ -283,9 +283,9 @@ class ActorBlockTests {
 
     @Test
     void callsThatWaitForAnActivationThatHasLostItsPlaceAreMadeByTheNextOne() {
-        InlayRuntime first = start(CONFIGURATION);
+        ManagedRuntime first = start(CONFIGURATION);
         increment(first);
-        InlayRuntime second = start(CONFIGURATION);
+        ManagedRuntime second = start(CONFIGURATION);
         increment(second);
 
         Sinks.Empty<Void> begin = Sinks.empty();
@@ -304,7 +304,7 @@ class ActorBlockTests {
     }
 
     /** Reads and writes as an actor does that has no memory of its own. */
-    private void increment(InlayRuntime runtime) {
+    private void increment(ManagedRuntime runtime) {
         RawActorClient actors = runtime.client(RawActorClient.class);
         methods.put(
                 "increment",
@@ -317,7 +317,7 @@ class ActorBlockTests {
         invoke(runtime, ACTOR, "increment").block(LIMIT);
     }
 
-    private static void write(InlayRuntime runtime, String value) {
+    private static void write(ManagedRuntime runtime, String value) {
         runtime.client(RawActorClient.class)
                 .changeState(ACTOR, List.of(set("total", value)))
                 .block(LIMIT);
@@ -325,7 +325,7 @@ class ActorBlockTests {
 
     @Test
     void timersCallTheActorUntilItEndsThem() {
-        InlayRuntime runtime = start(CONFIGURATION);
+        ManagedRuntime runtime = start(CONFIGURATION);
         RawActorClient actors = runtime.client(RawActorClient.class);
         methods.put("tick", request -> actors.deleteTimer(ACTOR, "tick").thenReturn(response(200, "")));
         actors.createTimer(ACTOR, new ActorTimer("tick", "10ms", "10ms", "", "onTick", JobData.NONE))
@@ -337,7 +337,7 @@ class ActorBlockTests {
 
     @Test
     void remindersCallTheActorWithTheirData() {
-        InlayRuntime runtime = start(CONFIGURATION);
+        ManagedRuntime runtime = start(CONFIGURATION);
         RawActorClient actors = runtime.client(RawActorClient.class);
         Sinks.One<String> received = Sinks.one();
         methods.put(
@@ -360,7 +360,7 @@ class ActorBlockTests {
 
     @Test
     void anActorCanCancelAReminderThatAnotherInstanceHasPassedOn() {
-        InlayRuntime runtime = start(CONFIGURATION);
+        ManagedRuntime runtime = start(CONFIGURATION);
         methods.put(
                 "expire",
                 request -> Mono.just(new InvokeResponse(
@@ -374,7 +374,7 @@ class ActorBlockTests {
 
     @Test
     void aRetriedReminderDoesNotCancelTheOneThatHasItsNameNow() {
-        InlayRuntime runtime = start(CONFIGURATION);
+        ManagedRuntime runtime = start(CONFIGURATION);
         RawActorClient actors = runtime.client(RawActorClient.class);
         FailedTriggers failed = runtime.client(FailedTriggers.class);
         JobKey key = new JobKey(JobTarget.actor("Cart", "42"), "expire");
@@ -401,7 +401,7 @@ class ActorBlockTests {
 
     @Test
     void theApplicationsErrorsAreThoseOfTheCall() {
-        InlayRuntime runtime = start(CONFIGURATION);
+        ManagedRuntime runtime = start(CONFIGURATION);
         methods.put("fail", request -> Mono.just(response(500, "out of stock")));
         methods.put("missing", request -> Mono.just(response(404, "")));
         assertThatExceptionOfType(InlayException.class)
@@ -414,7 +414,7 @@ class ActorBlockTests {
 
     @Test
     void aCallWithinItsOwnChainIsAcceptedIfTheTypeIsReentrant() {
-        InlayRuntime runtime = start("{\"entities\":[\"Cart\"],\"reentrancy\":{\"enabled\":true,\"maxStackDepth\":2}}");
+        ManagedRuntime runtime = start("{\"entities\":[\"Cart\"],\"reentrancy\":{\"enabled\":true,\"maxStackDepth\":2}}");
         RawActorClient actors = runtime.client(RawActorClient.class);
         methods.put("outer", request -> {
             InvokeRequest nested = new InvokeRequest("", "PUT", "inner").withHeaders(request.headers());
@@ -431,7 +431,7 @@ class ActorBlockTests {
 
     @Test
     void idleActorsAreDeactivated() {
-        InlayRuntime runtime = start("{\"entities\":[\"Cart\"],\"actorIdleTimeout\":\"100ms\"}");
+        ManagedRuntime runtime = start("{\"entities\":[\"Cart\"],\"actorIdleTimeout\":\"100ms\"}");
         invoke(runtime, ACTOR, "add").block(LIMIT);
         await().atMost(LIMIT).until(() -> requests.contains("DELETE actors/Cart/42"));
         invoke(runtime, ACTOR, "add").block(LIMIT);
@@ -440,7 +440,7 @@ class ActorBlockTests {
     @Test
     void actorsAreMeasured() {
         Map<String, Integer> measured = new ConcurrentHashMap<>();
-        InlayRuntime runtime = start(CONFIGURATION, new CountingTelemetry(measured));
+        ManagedRuntime runtime = start(CONFIGURATION, new CountingTelemetry(measured));
         RawActorClient actors = runtime.client(RawActorClient.class);
         Sinks.One<InvokeResponse> pending = Sinks.one();
         methods.put("slow", request -> pending.asMono());
@@ -520,7 +520,7 @@ class ActorBlockTests {
     @Test
     void callsAreObservedByTheirCallerAndByTheInstanceOfTheActor() {
         TestObservationRegistry registry = TestObservationRegistry.create();
-        InlayRuntime runtime = start(CONFIGURATION, ObservedTelemetry.of(registry));
+        ManagedRuntime runtime = start(CONFIGURATION, ObservedTelemetry.of(registry));
         invoke(runtime, ACTOR, "add").block(LIMIT);
         runtime.client(IncomingActorCalls.class)
                 .invoke("Cart", "42", new InvokeRequest("", "POST", "add"))
@@ -547,7 +547,7 @@ class ActorBlockTests {
 
     @Test
     void anUnknownTypeIsReported() {
-        InlayRuntime runtime = start(CONFIGURATION);
+        ManagedRuntime runtime = start(CONFIGURATION);
         assertFails(
                 ActorError.TYPE_RESERVED,
                 () -> invoke(runtime, new ActorKey("dapr.internal.x", "1"), "m").block(LIMIT));
@@ -558,7 +558,7 @@ class ActorBlockTests {
 
     @Test
     void actorsAreDeactivatedWhenTheRuntimeStops() {
-        InlayRuntime runtime = start(CONFIGURATION);
+        ManagedRuntime runtime = start(CONFIGURATION);
         Flux.range(0, 10)
                 .flatMap(id -> invoke(runtime, new ActorKey("Cart", "" + id), "add"))
                 .blockLast(LIMIT);

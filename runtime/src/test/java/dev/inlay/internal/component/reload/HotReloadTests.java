@@ -1,5 +1,6 @@
 package dev.inlay.internal.component.reload;
 
+import dev.inlay.internal.component.ComponentResources;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -8,7 +9,6 @@ import dev.inlay.component.AppIdentity;
 import dev.inlay.component.Component;
 import dev.inlay.component.ComponentContext;
 import dev.inlay.component.ComponentFactory;
-import dev.inlay.component.ComponentManifest;
 import dev.inlay.component.MetadataField;
 import dev.inlay.internal.component.ComponentRegistry;
 import dev.inlay.internal.component.Manifests;
@@ -255,7 +255,7 @@ class HotReloadTests implements ReloadListener {
         @Override
         public Candidate check(Manifests manifests) {
             ValidatedComponents checked = components()
-                    .manifests(ComponentManifest.allOf(manifests.resources()))
+                    .manifests(ComponentResources.allOf(manifests.resources()))
                     .check();
             return () -> checked;
         }

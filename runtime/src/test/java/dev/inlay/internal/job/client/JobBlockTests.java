@@ -1,10 +1,10 @@
 package dev.inlay.internal.job.client;
 
+import dev.inlay.internal.boot.ManagedRuntime;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
 import ch.qos.logback.classic.Level;
-import dev.inlay.InlayRuntime;
 import dev.inlay.RuntimeOptions;
 import dev.inlay.codec.TypeRef;
 import dev.inlay.error.ErrorCode.GrpcStatus;
@@ -52,7 +52,7 @@ class JobBlockTests implements AppChannel {
 
     private final VirtualTimeScheduler clock = VirtualTimeScheduler.create();
     private final MeterRegistry meters = new SimpleMeterRegistry();
-    private final InlayRuntime runtime = runtime(ServiceAddresses.LOCAL);
+    private final ManagedRuntime runtime = runtime(ServiceAddresses.LOCAL);
     private final JobClient jobs = runtime.client(JobClient.class);
     private final List<String> requests = new ArrayList<>();
     private int status = 200;
@@ -70,7 +70,7 @@ class JobBlockTests implements AppChannel {
         assertThat(runtime.client(FailedTriggers.class).list(1).block()).returns(3, FailedTriggers.Page::total);
     }
 
-    private InlayRuntime runtime(ServiceAddresses scheduler) {
+    private ManagedRuntime runtime(ServiceAddresses scheduler) {
         return JobStores.withStore(
                         new RuntimeBuilder(RuntimeOptions.of("orders").withHostAddress("127.0.0.1")))
                 .time(TimeSource.of(clock))

@@ -1,5 +1,6 @@
 package dev.inlay.internal.network.operator;
 
+import dev.inlay.internal.component.ComponentResources;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
@@ -88,7 +89,7 @@ class OperatorSourceTests {
         assertThat(manifests.resources())
                 .extracting(resource -> resource.kind() + " " + resource.name())
                 .containsExactly("Resiliency ours", "Component statestore", "HTTPEndpoint github", "Subscription s");
-        assertThat(ComponentManifest.allOf(manifests.resources()))
+        assertThat(ComponentResources.allOf(manifests.resources()))
                 .singleElement()
                 .extracting(ComponentManifest::displayName)
                 .isEqualTo("statestore (state.redis/v1)");
@@ -104,7 +105,7 @@ class OperatorSourceTests {
 
         Manifests manifests = load(source(null));
 
-        assertThat(ComponentManifest.allOf(manifests.resources()).get(0).metadata())
+        assertThat(ComponentResources.allOf(manifests.resources()).get(0).metadata())
                 .containsExactly(
                         new MetadataItem.Secret("redisPassword", "p{appID}ss", "redis"),
                         new MetadataItem.SecretKeyRef("elsewhere", "redis", "none"));
@@ -119,7 +120,7 @@ class OperatorSourceTests {
 
         Manifests manifests = load(source(null));
 
-        assertThat(ComponentManifest.allOf(manifests.resources()).get(0).metadata())
+        assertThat(ComponentResources.allOf(manifests.resources()).get(0).metadata())
                 .containsExactly(new MetadataItem.SecretKeyRef("redisPassword", "redis", "password"));
     }
 
@@ -270,7 +271,7 @@ class OperatorSourceTests {
     }
 
     private static List<String> components(Manifests manifests) {
-        return ComponentManifest.allOf(manifests.resources()).stream()
+        return ComponentResources.allOf(manifests.resources()).stream()
                 .map(component -> component.name() + "="
                         + ((MetadataItem.Value) component.metadata().get(0)).value())
                 .toList();

@@ -1,12 +1,12 @@
 package dev.inlay.api.tests;
 
+import dev.inlay.internal.boot.RuntimeBuilder;
+import dev.inlay.internal.boot.ManagedRuntime;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.google.protobuf.ByteString;
-import dev.inlay.InlayRuntime;
-import dev.inlay.InlayRuntimes;
 import dev.inlay.RuntimeOptions;
 import dev.inlay.binding.BindingException;
 import dev.inlay.binding.BindingRequest;
@@ -60,7 +60,7 @@ class BindingApiTests {
     private final LoopResources loops = LoopResources.create("test", 1, true);
     private final AtomicReference<Metadata> headers = new AtomicReference<>();
     private final Echo echo = new Echo();
-    private InlayRuntime runtime;
+    private ManagedRuntime runtime;
     private HttpApiServer http;
     private GrpcApiServer grpc;
     private ManagedChannel channel;
@@ -105,7 +105,7 @@ class BindingApiTests {
 
     @BeforeAll
     void open() {
-        runtime = InlayRuntimes.builder(RuntimeOptions.of("app").withHostAddress("127.0.0.1"))
+        runtime = new RuntimeBuilder(RuntimeOptions.of("app").withHostAddress("127.0.0.1"))
                 .factories(List.of(echo))
                 .component(ComponentManifest.of("b", "bindings.echo", "v1", Map.of(), ResourceSource.of("the test")))
                 .build();

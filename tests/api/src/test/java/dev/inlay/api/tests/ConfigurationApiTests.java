@@ -1,10 +1,10 @@
 package dev.inlay.api.tests;
 
+import dev.inlay.internal.boot.ManagedRuntime;
 import static dev.inlay.testkit.component.Calls.await;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.inlay.InlayRuntime;
 import dev.inlay.RuntimeOptions;
 import dev.inlay.component.ComponentContext;
 import dev.inlay.component.ComponentFactory;
@@ -46,7 +46,7 @@ class ConfigurationApiTests {
 
     private final InMemoryConfigurationStore store = new InMemoryConfigurationStore();
     private final LoopResources loops = LoopResources.create("test", 1, 1, true);
-    private InlayRuntime runtime;
+    private ManagedRuntime runtime;
     private GrpcApiServer api;
     private ManagedChannel channel;
     private DaprGrpc.DaprBlockingStub dapr;

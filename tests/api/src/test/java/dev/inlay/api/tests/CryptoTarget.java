@@ -1,7 +1,7 @@
 package dev.inlay.api.tests;
 
-import dev.inlay.InlayRuntime;
-import dev.inlay.InlayRuntimes;
+import dev.inlay.internal.boot.RuntimeBuilder;
+import dev.inlay.internal.boot.ManagedRuntime;
 import dev.inlay.RuntimeOptions;
 import dev.inlay.component.ComponentManifest;
 import dev.inlay.component.ResourceSource;
@@ -22,11 +22,11 @@ final class CryptoTarget implements ApiTarget {
             Path.of("../../components/crypto/src/test/resources/keys").toAbsolutePath();
 
     private final LoopResources loops = LoopResources.create("crypto-test", 1, true);
-    private final InlayRuntime runtime;
+    private final ManagedRuntime runtime;
     private final GrpcApiServer api;
 
     CryptoTarget(Path keys) {
-        runtime = InlayRuntimes.builder(RuntimeOptions.of("app"))
+        runtime = new RuntimeBuilder(RuntimeOptions.of("app"))
                 .component(ComponentManifest.of(
                         "vault",
                         "crypto.dapr.localstorage",

@@ -1,12 +1,12 @@
 package dev.inlay.api.tests;
 
+import dev.inlay.internal.boot.RuntimeBuilder;
+import dev.inlay.internal.boot.ManagedRuntime;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
 import com.google.protobuf.Any;
 import com.google.protobuf.ByteString;
-import dev.inlay.InlayRuntime;
-import dev.inlay.InlayRuntimes;
 import dev.inlay.RuntimeOptions;
 import dev.inlay.component.ComponentManifest;
 import dev.inlay.component.ResourceSource;
@@ -58,7 +58,7 @@ class JobApiTests extends AppCallbackAlphaGrpc.AppCallbackAlphaImplBase implemen
     private static final Duration LIMIT = Duration.ofSeconds(20);
 
     private final LoopResources loops = LoopResources.create("jobs", 1, true);
-    private final InlayRuntime runtime = InlayRuntimes.builder(
+    private final ManagedRuntime runtime = new RuntimeBuilder(
                     RuntimeOptions.of("orders").withHostAddress("127.0.0.1"))
             .component(ComponentManifest.of("store", "state.in-memory", "v1", Map.of(), ResourceSource.of("the test")))
             .defaultActorStore("store")

@@ -1,6 +1,6 @@
 package dev.inlay.benchmarks.event;
 
-import dev.inlay.InlayRuntime;
+import dev.inlay.internal.boot.ManagedRuntime;
 import dev.inlay.RuntimeOptions;
 import dev.inlay.benchmarks.load.Comparison;
 import dev.inlay.benchmarks.load.Driver;
@@ -94,7 +94,7 @@ public final class EventBenchmark {
         public static void main(String[] arguments) {
             PendingEvents events = new PendingEvents();
             String name = arguments[1];
-            InlayRuntime runtime = Embedded.start(name, arguments[0]);
+            ManagedRuntime runtime = Embedded.start(name, arguments[0]);
             Embedded.serve(runtime, request -> switch (request.method()) {
                 case "dapr/subscribe" -> Mono.just(Embedded.response(200, Payloads.utf8(subscriptions(name))));
                 case METHOD ->

@@ -1,6 +1,6 @@
 package dev.inlay.benchmarks.rig;
 
-import dev.inlay.InlayRuntime;
+import dev.inlay.internal.boot.ManagedRuntime;
 import dev.inlay.RuntimeOptions;
 import dev.inlay.internal.app.AppChannel;
 import dev.inlay.internal.app.AppHealth;
@@ -20,19 +20,19 @@ public final class Embedded {
     private Embedded() {}
 
     /** Starts a runtime with the manifests of a folder. */
-    public static InlayRuntime start(String appId, String manifests) {
+    public static ManagedRuntime start(String appId, String manifests) {
         return start(RuntimeOptions.of(appId).withResourcesPaths(List.of(Path.of(manifests))));
     }
 
-    public static InlayRuntime start(RuntimeOptions options) {
-        InlayRuntime runtime =
+    public static ManagedRuntime start(RuntimeOptions options) {
+        ManagedRuntime runtime =
                 new RuntimeBuilder(options.withHostAddress("127.0.0.1")).build();
         runtime.start().block(LIMIT);
         return runtime;
     }
 
     /** Makes a runtime pass calls and events to an application. */
-    public static void serve(InlayRuntime runtime, AppChannel application) {
+    public static void serve(ManagedRuntime runtime, AppChannel application) {
         runtime.serve(application).block(LIMIT);
         runtime.startInbound(AppHealth.alwaysHealthy()).block(LIMIT);
     }

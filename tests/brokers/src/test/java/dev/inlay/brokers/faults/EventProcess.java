@@ -1,7 +1,7 @@
 package dev.inlay.brokers.faults;
 
-import dev.inlay.InlayRuntime;
-import dev.inlay.InlayRuntimes;
+import dev.inlay.internal.boot.RuntimeBuilder;
+import dev.inlay.internal.boot.ManagedRuntime;
 import dev.inlay.RuntimeOptions;
 import dev.inlay.brokers.faults.NumberedEvent.Log;
 import dev.inlay.codec.JsonCodec;
@@ -43,7 +43,7 @@ final class EventProcess {
 
     public static void main(String... arguments) {
         Path log = Path.of(arguments[2]);
-        InlayRuntime runtime = InlayRuntimes.builder(RuntimeOptions.of(arguments[0])
+        ManagedRuntime runtime = new RuntimeBuilder(RuntimeOptions.of(arguments[0])
                         .withHostAddress("127.0.0.1")
                         .withResourcesPaths(List.of(Path.of(arguments[1]))))
                 .build();

@@ -1,10 +1,10 @@
 package dev.inlay.services.aws;
 
+import dev.inlay.internal.boot.ManagedRuntime;
 import static dev.inlay.testkit.component.Calls.await;
 import static dev.inlay.testkit.component.Calls.result;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.inlay.InlayRuntime;
 import dev.inlay.RuntimeOptions;
 import dev.inlay.component.ComponentManifest;
 import dev.inlay.component.ResourceSource;
@@ -119,7 +119,7 @@ class DynamoDbWorkflowTests {
     private void run(Consumer<WorkflowClient> use) {
         Map<String, String> fields = new HashMap<>(server.fields());
         fields.putAll(Map.of("table", table, "ttlAttributeName", "ttl", "actorStateStore", "true"));
-        InlayRuntime runtime = new RuntimeBuilder(RuntimeOptions.of("shop").withHostAddress("127.0.0.1"))
+        ManagedRuntime runtime = new RuntimeBuilder(RuntimeOptions.of("shop").withHostAddress("127.0.0.1"))
                 .component(ComponentManifest.of(
                         "statestore", "state.aws.dynamodb", "v1", fields, ResourceSource.of("the test")))
                 .withoutSecondInstanceProbe()

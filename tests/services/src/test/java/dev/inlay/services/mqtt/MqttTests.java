@@ -1,5 +1,7 @@
 package dev.inlay.services.mqtt;
 
+import dev.inlay.internal.boot.RuntimeBuilder;
+import dev.inlay.internal.boot.ManagedRuntime;
 import static dev.inlay.internal.pubsub.Subscription.Type.PROGRAMMATIC;
 import static dev.inlay.services.mqtt.MqttFixture.eventually;
 import static dev.inlay.services.mqtt.MqttFixture.into;
@@ -11,8 +13,6 @@ import static dev.inlay.testkit.component.Calls.await;
 import static dev.inlay.testkit.component.Calls.failureOf;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.inlay.InlayRuntime;
-import dev.inlay.InlayRuntimes;
 import dev.inlay.RuntimeOptions;
 import dev.inlay.component.ComponentManifest;
 import dev.inlay.component.ResourceSource;
@@ -281,7 +281,7 @@ class MqttTests {
                 return Mono.error(new IllegalStateException("never"));
             }
         };
-        InlayRuntime runtime = InlayRuntimes.builder(RuntimeOptions.of("shop").withHostAddress("127.0.0.1"))
+        ManagedRuntime runtime = new RuntimeBuilder(RuntimeOptions.of("shop").withHostAddress("127.0.0.1"))
                 .component(ComponentManifest.of(
                         "pubsub", "pubsub.mqtt", "v1", Map.of("url", SERVER.url()), ResourceSource.of("the test")))
                 .build();

@@ -1,10 +1,10 @@
 package dev.inlay.spring.actuator;
 
+import dev.inlay.internal.boot.ManagedRuntime;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.mockito.Mockito.mock;
 import static org.mockito.Mockito.when;
 
-import dev.inlay.InlayRuntime;
 import dev.inlay.component.ComponentStatus;
 import dev.inlay.internal.cluster.ClusterStatus;
 import dev.inlay.spring.internal.actuator.ComponentHealth;
@@ -25,7 +25,7 @@ class ClusterHealthTests {
 
     private static final String NAME = "inlay-cluster";
 
-    private final InlayRuntime runtime = mock(InlayRuntime.class);
+    private final ManagedRuntime runtime = mock(ManagedRuntime.class);
     private final ComponentHealthCheck check =
             new ComponentHealthCheck(runtime, Duration.ofSeconds(30), TimeSource.system(), Stream::empty);
 

@@ -1,11 +1,11 @@
 package dev.inlay.spring.state;
 
+import dev.inlay.internal.boot.ManagedRuntime;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
-import dev.inlay.InlayRuntime;
 import dev.inlay.RuntimeOptions;
 import dev.inlay.actor.ActorKey;
 import dev.inlay.component.InvalidManifestException;
@@ -64,7 +64,7 @@ class ActorKeysTests {
     private static final String MIGRATE = "{name: encryptPlainValues, value: 'true'}";
     private static final String CIPHERTEXT = "[A-Za-z0-9+/=]{40,}\\|\\|key";
 
-    private final List<InlayRuntime> runtimes = new ArrayList<>();
+    private final List<ManagedRuntime> runtimes = new ArrayList<>();
     private TimeSource time = TimeSource.system();
     private StateStore database;
 
@@ -303,7 +303,7 @@ class ActorKeysTests {
               metadata: [{name: connectionString, value: '%s'}, {name: actorStateStore, value: 'true'}, %s]
             """.formatted(
                         secrets, folder.resolve("state.db"), String.join(", ", metadata)));
-        InlayRuntime runtime = new RuntimeBuilder(
+        ManagedRuntime runtime = new RuntimeBuilder(
                         RuntimeOptions.of("shop").withHostAddress("127.0.0.1").withResourcesPaths(List.of(manifests)))
                 .withoutSecondInstanceProbe()
                 .factories(List.of(new SqliteStateStoreFactory(), new FileSecretStoreFactory()))

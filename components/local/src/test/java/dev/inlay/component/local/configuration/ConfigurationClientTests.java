@@ -1,5 +1,6 @@
 package dev.inlay.component.local.configuration;
 
+import dev.inlay.internal.boot.ManagedRuntime;
 import static dev.inlay.testkit.component.Calls.await;
 import static dev.inlay.testkit.component.Calls.failureOf;
 import static dev.inlay.testkit.component.Calls.result;
@@ -7,7 +8,6 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.inlay.InlayRuntime;
 import dev.inlay.RuntimeOptions;
 import dev.inlay.component.ComponentContext;
 import dev.inlay.component.ComponentFactory;
@@ -61,7 +61,7 @@ class ConfigurationClientTests {
     private final Network network = new Network();
     private final List<String> observed = new CopyOnWriteArrayList<>();
     private final Path folder;
-    private final InlayRuntime runtime;
+    private final ManagedRuntime runtime;
     private final ConfigurationClient client;
 
     ConfigurationClientTests(@TempDir Path folder) throws IOException {

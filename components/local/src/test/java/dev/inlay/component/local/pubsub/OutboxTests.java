@@ -1,10 +1,10 @@
 package dev.inlay.component.local.pubsub;
 
+import dev.inlay.internal.boot.ManagedRuntime;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 import static org.awaitility.Awaitility.await;
 
-import dev.inlay.InlayRuntime;
 import dev.inlay.RuntimeOptions;
 import dev.inlay.codec.JsonCodec;
 import dev.inlay.codec.TypeRef;
@@ -97,7 +97,7 @@ class OutboxTests implements AppChannel {
         """;
 
     private final List<Map<String, Object>> events = new CopyOnWriteArrayList<>();
-    private @Nullable InlayRuntime runtime;
+    private @Nullable ManagedRuntime runtime;
 
     @TempDir
     Path folder;
@@ -267,7 +267,7 @@ class OutboxTests implements AppChannel {
     }
 
     private void start(UnaryOperator<RuntimeBuilder> customizer) {
-        InlayRuntime started = customizer
+        ManagedRuntime started = customizer
                 .apply(new RuntimeBuilder(
                         RuntimeOptions.of("shop").withHostAddress("127.0.0.1").withResourcesPaths(List.of(folder))))
                 .factories(List.of(
@@ -282,7 +282,7 @@ class OutboxTests implements AppChannel {
         started.startInbound(AppHealth.alwaysHealthy()).block(LIMIT);
     }
 
-    private InlayRuntime runtime() {
+    private ManagedRuntime runtime() {
         return Objects.requireNonNull(runtime);
     }
 

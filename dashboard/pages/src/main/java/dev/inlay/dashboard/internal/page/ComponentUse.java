@@ -1,5 +1,6 @@
 package dev.inlay.dashboard.internal.page;
 
+import dev.inlay.internal.component.ComponentResources;
 import dev.inlay.component.ComponentManifest;
 import dev.inlay.dashboard.internal.instance.InstanceMetadata;
 import dev.inlay.dashboard.internal.instance.InstanceState;
@@ -84,7 +85,7 @@ record ComponentUse(
             }
         }
         declared.forEach((name, manifest) -> {
-            ComponentManifest component = ComponentManifest.readLeniently(manifest);
+            ComponentManifest component = ComponentResources.readLeniently(manifest);
             String problem = unexplained.remove(name);
             String reason = problem == null && metadata != null ? UNKNOWN_PROBLEM : problem;
             uses.add(new ComponentUse(

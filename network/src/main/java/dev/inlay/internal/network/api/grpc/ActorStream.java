@@ -1,5 +1,6 @@
 package dev.inlay.internal.network.api.grpc;
 
+import dev.inlay.actor.Actor;
 import com.google.protobuf.Duration;
 import dev.inlay.internal.actor.ActorRegistry;
 import dev.inlay.internal.actor.ActorType;
@@ -163,7 +164,7 @@ final class ActorStream implements StreamObserver<SubscribeActorEventsRequestAlp
         if (!reentrancy.getEnabled()) {
             return 0;
         }
-        return reentrancy.hasMaxStackDepth() ? reentrancy.getMaxStackDepth() : ActorType.DEFAULT_MAX_CALL_DEPTH;
+        return reentrancy.hasMaxStackDepth() ? reentrancy.getMaxStackDepth() : Actor.DEFAULT_MAX_CALL_DEPTH;
     }
 
     private static java.time.Duration duration(Duration message) {

@@ -1,5 +1,6 @@
 package dev.inlay.spring.internal.modules;
 
+import dev.inlay.internal.component.ComponentResources;
 import dev.inlay.component.MetadataItem;
 import dev.inlay.component.ComponentManifest;
 import dev.inlay.internal.boot.MissingModuleException;
@@ -48,7 +49,7 @@ public final class RouteCheck {
 
     private static Set<String> routesOfBindings(Manifests manifests, InlayProperties properties) {
         Set<String> routes = new HashSet<>();
-        for (ComponentManifest component : ComponentManifest.allOf(manifests.resources())) {
+        for (ComponentManifest component : ComponentResources.allOf(manifests.resources())) {
             if (component.type().startsWith("bindings.")) {
                 routes.add(join(component.name(), ""));
                 for (MetadataItem item : component.metadata()) {

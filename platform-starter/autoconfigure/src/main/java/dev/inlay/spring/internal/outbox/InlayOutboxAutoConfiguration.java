@@ -1,5 +1,7 @@
 package dev.inlay.spring.internal.outbox;
 
+import dev.inlay.spring.internal.inbox.R2dbcInbox;
+import dev.inlay.spring.internal.inbox.JdbcInbox;
 import dev.inlay.InlayRuntime;
 import dev.inlay.component.AppIdentity;
 import dev.inlay.internal.cluster.ClusterStatus;
@@ -230,7 +232,7 @@ public class InlayOutboxAutoConfiguration {
                 InlayProperties properties,
                 ListableBeanFactory beans,
                 OutboxLifecycle lifecycle) {
-            return new Inbox(databases.all().stream()
+            return new JdbcInbox(databases.all().stream()
                     .map(database -> inboxTable(database, app, properties, beans, lifecycle))
                     .toList());
         }
@@ -257,7 +259,7 @@ public class InlayOutboxAutoConfiguration {
                 InlayProperties properties,
                 ListableBeanFactory beans,
                 OutboxLifecycle lifecycle) {
-            return new ReactiveInbox(primary.withOthers(all(beans, ReactiveTransactionManager.class))
+            return new R2dbcInbox(primary.withOthers(all(beans, ReactiveTransactionManager.class))
                     .map(database -> inboxTable(database, app, properties, beans, lifecycle))
                     .toList());
         }

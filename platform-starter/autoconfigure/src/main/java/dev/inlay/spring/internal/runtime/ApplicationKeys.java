@@ -1,5 +1,6 @@
 package dev.inlay.spring.internal.runtime;
 
+import dev.inlay.internal.support.ComponentTexts;
 import dev.inlay.internal.cluster.move.DataLocationException;
 import dev.inlay.internal.encryption.AesKey;
 import dev.inlay.internal.encryption.Keyring;
@@ -21,7 +22,7 @@ public final class ApplicationKeys {
 
     /** Spring's exception for an invalid property would print the value. An empty key is refused, because nothing would be encrypted. */
     private static AesKey read(String property, String text) {
-        if (AesKey.isKey(text)) {
+        if (ComponentTexts.isAesKey(text)) {
             return AesKey.of(text);
         }
         String problem = text.isBlank()

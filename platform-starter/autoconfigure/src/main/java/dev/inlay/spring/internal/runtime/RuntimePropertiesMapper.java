@@ -1,5 +1,6 @@
 package dev.inlay.spring.internal.runtime;
 
+import dev.inlay.internal.component.ComponentResources;
 import dev.inlay.InlayRuntime;
 import dev.inlay.RuntimeOptions;
 import dev.inlay.component.AppIdentity;
@@ -250,7 +251,7 @@ public final class RuntimePropertiesMapper {
     /** The components of the properties and of the manifest files. */
     public List<ComponentManifest> configuredComponents(AppIdentity app) {
         List<ComponentManifest> all = new ArrayList<>(
-                ComponentManifest.allOf(Manifests.read(app, paths(properties.resourcesPaths()), List.of())
+                ComponentResources.allOf(Manifests.read(app, paths(properties.resourcesPaths()), List.of())
                         .resources()));
         properties.components().forEach((name, component) -> all.add(manifest(name, component)));
         return all;

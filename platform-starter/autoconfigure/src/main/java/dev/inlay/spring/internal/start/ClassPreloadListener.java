@@ -1,7 +1,6 @@
 package dev.inlay.spring.internal.start;
 
 import dev.inlay.internal.time.DetachedThreads;
-import dev.inlay.spring.StartProperties;
 import dev.inlay.spring.internal.EnabledProperty;
 import java.io.IOException;
 import java.io.InputStream;
@@ -83,10 +82,10 @@ final class ClassPreloadListener implements ApplicationListener<SpringApplicatio
 
     private void preloadFor(Environment environment) {
         List<String> lists = new ArrayList<>(LISTS);
-        if (!StartProperties.mayKeepPortClosed(environment)) {
+        if (!StartGuesses.mayKeepPortClosed(environment)) {
             lists.add(PORT_LIST);
         }
-        boolean usesFiles = !StartProperties.mayHaveCluster(environment);
+        boolean usesFiles = !StartGuesses.mayHaveCluster(environment);
         background.execute(() -> preload(lists, usesFiles));
     }
 

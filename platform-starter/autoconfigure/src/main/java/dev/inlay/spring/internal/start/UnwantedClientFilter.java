@@ -1,6 +1,5 @@
 package dev.inlay.spring.internal.start;
 
-import dev.inlay.spring.StartProperties;
 import java.util.Arrays;
 import java.util.Collection;
 import java.util.List;
@@ -55,7 +54,7 @@ abstract class UnwantedClientFilter implements AutoConfigurationImportFilter, Be
     }
 
     boolean mayKeepPortClosed() {
-        return environment != null && StartProperties.mayKeepPortClosed(environment);
+        return environment != null && StartGuesses.mayKeepPortClosed(environment);
     }
 
     boolean hasProperty(String name) {

@@ -55,7 +55,7 @@ public record QueueSettings(int concurrency, int perKey, Duration interval) {
     /** Other clients can set any tag, and an invalid one must not overtake valid ones. */
     private static int priorityOf(String tag) {
         int priority = PRIORITY.matcher(tag).matches() ? Integer.parseInt(tag) : 0;
-        return priority <= QueueRoute.MAX_PRIORITY ? priority : 0;
+        return priority <= StartOptions.MAX_PRIORITY ? priority : 0;
     }
 
     /** Names and keys can have characters that the id of an actor cannot. */

@@ -1,5 +1,6 @@
 package dev.inlay.spring.internal.outbox;
 
+import dev.inlay.spring.internal.inbox.JdbcInbox;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
@@ -134,7 +135,7 @@ class StoredOutboxTests {
 
     private void assertInbox(SqlDatabase database, DataSource source) {
         InboxTable table = inbox(database);
-        Inbox inbox = new Inbox(List.of(table));
+        Inbox inbox = new JdbcInbox(List.of(table));
         CloudEvent<String> handled = new CloudEvent<>("event-7", "billing", "paid", null, null, "x", Map.of());
         Instant expiry = Instant.ofEpochMilli(Objects.requireNonNull(
                         new JdbcTemplate(source).queryForObject("SELECT handled_at FROM inlay_inbox", Long.class)))
@@ -242,7 +243,7 @@ class StoredOutboxTests {
             table.deleteOld().block(LIMIT);
 
             assertThatThrownBy(() -> new TransactionTemplate(new JdbcTransactionManager(h2))
-                            .execute(status -> new Inbox(List.of(table)).firstTime("new")))
+                            .execute(status -> new JdbcInbox(List.of(table)).firstTime("new")))
                     .isInstanceOf(NewerFormatException.class);
         }
         assertThat(sql.queryForList("SELECT id FROM inlay_inbox", String.class)).containsExactly("billing/event-7");

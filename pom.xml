@@ -18,6 +18,7 @@
 
   <modules>
     <module>protocol</module>
+    <module>api</module>
     <module>runtime</module>
     <module>network</module>
     <module>testkit</module>
@@ -322,6 +323,11 @@
       <dependency>
         <groupId>dev.inlay</groupId>
         <artifactId>inlay-runtime</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>dev.inlay</groupId>
+        <artifactId>inlay-api</artifactId>
         <version>${project.version}</version>
       </dependency>
       <dependency>

@@ -278,7 +278,7 @@
             <configuration>
               <target>
                 <ant antfile="../distribution/src/main/ant/programs.xml" target="train" inheritrefs="true">
-                  <property name="training.class" value="dev.inlay.testkit.classlist.ControlPlaneTraining"/>
+                  <property name="training.class" value="dev.inlay.testkit.internal.classlist.ControlPlaneTraining"/>
                 </ant>
                 <ant antfile="../distribution/src/main/ant/programs.xml" target="record-inputs" inheritrefs="true"/>
               </target>

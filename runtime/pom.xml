@@ -9,7 +9,7 @@
   </parent>
   <artifactId>inlay-runtime</artifactId>
   <name>Inlay :: runtime</name>
-  <description>The building blocks, without Spring</description>
+  <description>The engines of the building blocks, without Spring</description>
 
   <properties>
     <!-- Nearly all modules wait for these tests. -->
@@ -33,6 +33,10 @@
     <dependency>
       <groupId>dev.inlay</groupId>
       <artifactId>inlay-protocol</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>dev.inlay</groupId>
+      <artifactId>inlay-api</artifactId>
     </dependency>
     <dependency>
       <groupId>io.projectreactor</groupId>
@@ -86,18 +90,6 @@
       <artifactId>kotlinx-coroutines-reactor</artifactId>
       <!-- Applications with suspending functions have it. -->
       <optional>true</optional>
-    </dependency>
-    <dependency>
-      <groupId>org.springframework</groupId>
-      <artifactId>spring-context</artifactId>
-      <!-- Only to compile the annotations OpenInKotlin. -->
-      <scope>provided</scope>
-      <exclusions>
-        <exclusion>
-          <groupId>*</groupId>
-          <artifactId>*</artifactId>
-        </exclusion>
-      </exclusions>
     </dependency>
     <dependency>
       <groupId>io.github.resilience4j</groupId>

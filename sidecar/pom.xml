@@ -370,7 +370,7 @@
             <configuration>
               <target>
                 <ant antfile="../distribution/src/main/ant/programs.xml" target="train" inheritrefs="true">
-                  <property name="training.class" value="dev.inlay.testkit.classlist.SidecarTraining"/>
+                  <property name="training.class" value="dev.inlay.testkit.internal.classlist.SidecarTraining"/>
                 </ant>
                 <ant antfile="../distribution/src/main/ant/programs.xml" target="record-inputs" inheritrefs="true"/>
               </target>

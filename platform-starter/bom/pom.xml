@@ -62,6 +62,11 @@
       </dependency>
       <dependency>
         <groupId>dev.inlay</groupId>
+        <artifactId>inlay-api</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>dev.inlay</groupId>
         <artifactId>inlay-network</artifactId>
         <version>${project.version}</version>
       </dependency>

@@ -14,7 +14,7 @@ root_of() {
 
 # CheckoutBuildTests compares these lists with the POMs.
 sources_of() {
-  libraries='protocol runtime network components/pom.xml components/sqlite-driver'
+  libraries='protocol api runtime network components/pom.xml components/sqlite-driver'
   packaging=distribution/src/main/ant
   case $1 in
   cli)
@@ -22,7 +22,7 @@ sources_of() {
     for shared in internal/identity internal/file internal/text internal/yaml; do echo "runtime/src/main/java/dev/inlay/$shared"; done
     ;;
   control-plane) echo "$packaging $libraries process-support dashboard/pages" ;;
-  sidecar) echo "$packaging protocol runtime network components process-support testkit" ;;
+  sidecar) echo "$packaging protocol api runtime network components process-support testkit" ;;
   order-service | client-service)
     echo "$libraries platform-starter/autoconfigure platform-starter/boot4-slim platform-starter/boot4"
     for component in kubernetes local mdns pluggable postgres redis sqlite; do echo "components/$component"; done

@@ -1,6 +1,5 @@
 package dev.inlay;
 
-import dev.inlay.annotation.InternalApi;
 import dev.inlay.component.AppIdentity;
 import dev.inlay.component.ComponentStatus;
 import dev.inlay.invoke.InvokeClient;

@@ -13,7 +13,7 @@ import dev.inlay.controlplane.process.ProcessShutdownDelay;
 import dev.inlay.controlplane.process.RoleStartException;
 import dev.inlay.internal.network.identity.KeyPairs;
 import dev.inlay.internal.network.metrics.ProgramMetrics;
-import dev.inlay.process.flag.ParsedFlags;
+import dev.inlay.process.internal.flag.ParsedFlags;
 import dev.inlay.time.TimeSource;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import java.net.InetSocketAddress;

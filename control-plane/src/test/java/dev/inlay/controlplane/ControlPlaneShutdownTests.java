@@ -1,6 +1,6 @@
 package dev.inlay.controlplane;
 
-import dev.inlay.testkit.controlplane.FakeApiServer;
+import dev.inlay.testkit.internal.controlplane.FakeApiServer;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;

@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import dev.inlay.controlplane.process.ProcessExit;
-import dev.inlay.process.log.LogOutput;
-import dev.inlay.testkit.controlplane.FakeApiServer;
+import dev.inlay.process.internal.log.LogOutput;
+import dev.inlay.testkit.internal.controlplane.FakeApiServer;
 import dev.inlay.testkit.process.FreePorts;
 import dev.inlay.time.TimeSource;
 import java.io.IOException;

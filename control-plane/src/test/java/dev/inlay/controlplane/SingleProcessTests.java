@@ -24,7 +24,7 @@ import dev.inlay.internal.network.operator.ControlPlaneSettings;
 import dev.inlay.protocol.placement.v1.Host;
 import dev.inlay.protocol.placement.v1.PlacementGrpc;
 import dev.inlay.protocol.placement.v1.PlacementOrder;
-import dev.inlay.testkit.controlplane.FakeApiServer;
+import dev.inlay.testkit.internal.controlplane.FakeApiServer;
 import dev.inlay.testkit.process.FreePorts;
 import dev.inlay.time.TimeSource;
 import io.fabric8.kubernetes.client.Config;

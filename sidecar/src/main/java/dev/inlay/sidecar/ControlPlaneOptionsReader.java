@@ -1,8 +1,8 @@
 package dev.inlay.sidecar;
 
 import dev.inlay.internal.network.operator.ControlPlaneOptions;
-import dev.inlay.process.flag.ParsedFlags;
-import dev.inlay.process.user.ContainerUser;
+import dev.inlay.process.internal.flag.ParsedFlags;
+import dev.inlay.process.internal.user.ContainerUser;
 import java.util.List;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;

@@ -1,7 +1,7 @@
 package dev.inlay.sidecar;
 
-import dev.inlay.process.flag.ParsedFlags;
-import dev.inlay.process.flag.Quantity;
+import dev.inlay.process.internal.flag.ParsedFlags;
+import dev.inlay.process.internal.flag.Quantity;
 
 /**
  * The limits for the size of messages.

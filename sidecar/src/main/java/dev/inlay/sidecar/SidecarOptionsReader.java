@@ -9,7 +9,7 @@ import dev.inlay.internal.app.InitEndpoint;
 import dev.inlay.internal.network.api.ApiOptions;
 import dev.inlay.internal.network.operator.ControlPlaneOptions;
 import dev.inlay.internal.peer.ServiceAddresses;
-import dev.inlay.process.flag.ParsedFlags;
+import dev.inlay.process.internal.flag.ParsedFlags;
 import dev.inlay.sidecar.life.ShutdownLimits;
 import java.io.UncheckedIOException;
 import java.net.InetAddress;

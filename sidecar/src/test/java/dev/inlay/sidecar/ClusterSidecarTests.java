@@ -6,11 +6,11 @@ import static org.awaitility.Awaitility.await;
 
 import dev.inlay.internal.network.identity.IdentityUnavailableException;
 import dev.inlay.internal.network.operator.ControlPlaneClient;
-import dev.inlay.process.flag.InvalidFlagException;
-import dev.inlay.process.flag.ParsedFlags;
+import dev.inlay.process.internal.flag.InvalidFlagException;
+import dev.inlay.process.internal.flag.ParsedFlags;
 import dev.inlay.sidecar.flag.DaprdFlags;
 import dev.inlay.sidecar.life.RunControl;
-import dev.inlay.testkit.controlplane.FakeControlPlane;
+import dev.inlay.testkit.internal.controlplane.FakeControlPlane;
 import dev.inlay.time.TimeSource;
 import java.nio.file.Path;
 import java.time.Duration;

@@ -1,7 +1,7 @@
 package dev.inlay.sidecar;
 
-import dev.inlay.process.flag.InvalidFlagException;
-import dev.inlay.process.flag.ParsedFlags;
+import dev.inlay.process.internal.flag.InvalidFlagException;
+import dev.inlay.process.internal.flag.ParsedFlags;
 import dev.inlay.sidecar.flag.DaprdFlags;
 import dev.inlay.sidecar.life.RunControl;
 import dev.inlay.time.TimeSource;

@@ -26,7 +26,7 @@ import dev.inlay.dashboard.internal.instance.RuntimeApi;
 import dev.inlay.dashboard.internal.instance.RuntimeTransport;
 import dev.inlay.dashboard.internal.page.Dashboard;
 import dev.inlay.dashboard.internal.trace.TraceStore;
-import dev.inlay.process.flag.ParsedFlags;
+import dev.inlay.process.internal.flag.ParsedFlags;
 import dev.inlay.time.TimeSource;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import java.net.InetAddress;

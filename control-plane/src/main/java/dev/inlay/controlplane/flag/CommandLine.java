@@ -1,11 +1,11 @@
 package dev.inlay.controlplane.flag;
 
 import dev.inlay.controlplane.process.EnvironmentVariables;
-import dev.inlay.process.flag.Flag;
-import dev.inlay.process.flag.FlagParser;
-import dev.inlay.process.flag.InvalidFlagException;
-import dev.inlay.process.flag.ParsedFlags;
-import dev.inlay.process.flag.Usage;
+import dev.inlay.process.internal.flag.Flag;
+import dev.inlay.process.internal.flag.FlagParser;
+import dev.inlay.process.internal.flag.InvalidFlagException;
+import dev.inlay.process.internal.flag.ParsedFlags;
+import dev.inlay.process.internal.flag.Usage;
 import java.net.InetSocketAddress;
 import java.util.ArrayList;
 import java.util.Arrays;

@@ -1,6 +1,6 @@
 package dev.inlay.controlplane.flag;
 
-import dev.inlay.process.flag.Flag;
+import dev.inlay.process.internal.flag.Flag;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;

@@ -1,12 +1,12 @@
 package dev.inlay.controlplane.flag;
 
-import static dev.inlay.process.flag.Flag.duration;
-import static dev.inlay.process.flag.Flag.number;
-import static dev.inlay.process.flag.Flag.text;
-import static dev.inlay.process.flag.Flag.texts;
-import static dev.inlay.process.flag.Flag.toggle;
+import static dev.inlay.process.internal.flag.Flag.duration;
+import static dev.inlay.process.internal.flag.Flag.number;
+import static dev.inlay.process.internal.flag.Flag.text;
+import static dev.inlay.process.internal.flag.Flag.texts;
+import static dev.inlay.process.internal.flag.Flag.toggle;
 
-import dev.inlay.process.flag.Flag;
+import dev.inlay.process.internal.flag.Flag;
 import java.util.List;
 
 /** All flags of the programs of Dapr 1.18's control plane. */

@@ -1,11 +1,11 @@
 package dev.inlay.controlplane.flag;
 
-import static dev.inlay.process.flag.Flag.number;
-import static dev.inlay.process.flag.Flag.text;
-import static dev.inlay.process.flag.Flag.texts;
-import static dev.inlay.process.flag.Flag.toggle;
+import static dev.inlay.process.internal.flag.Flag.number;
+import static dev.inlay.process.internal.flag.Flag.text;
+import static dev.inlay.process.internal.flag.Flag.texts;
+import static dev.inlay.process.internal.flag.Flag.toggle;
 
-import dev.inlay.process.flag.Flag;
+import dev.inlay.process.internal.flag.Flag;
 import java.util.List;
 
 /** The flags of Dapr 1.19's scheduler. Those of its etcd are accepted, so that its charts and scripts work. */

@@ -1,7 +1,7 @@
 package dev.inlay.controlplane.identity;
 
 import dev.inlay.internal.network.identity.TrustAnchorsFile;
-import dev.inlay.process.flag.ParsedFlags;
+import dev.inlay.process.internal.flag.ParsedFlags;
 import dev.inlay.time.TimeSource;
 import java.nio.file.Path;
 import reactor.core.publisher.Mono;

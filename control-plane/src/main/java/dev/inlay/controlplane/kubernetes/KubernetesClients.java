@@ -2,10 +2,10 @@ package dev.inlay.controlplane.kubernetes;
 
 import dev.inlay.controlplane.process.EnvironmentVariables;
 import dev.inlay.controlplane.process.RoleStartException;
-import dev.inlay.internal.error.ErrorMessages;
 import dev.inlay.internal.file.TextFiles;
 import dev.inlay.internal.identity.Pem;
-import dev.inlay.process.user.ContainerUser;
+import dev.inlay.internal.support.ErrorMessages;
+import dev.inlay.process.internal.user.ContainerUser;
 import io.fabric8.kubernetes.client.Config;
 import io.fabric8.kubernetes.client.ConfigBuilder;
 import io.fabric8.kubernetes.client.KubernetesClient;

@@ -1,6 +1,6 @@
 package dev.inlay.controlplane.placement;
 
-import dev.inlay.internal.time.Durations;
+import dev.inlay.internal.support.Durations;
 import dev.inlay.protocol.inlay.placement.v1.AssignedHost;
 import dev.inlay.protocol.inlay.placement.v1.Draining;
 import dev.inlay.protocol.inlay.placement.v1.DrainingHost;

@@ -1,7 +1,7 @@
 package dev.inlay.controlplane.process;
 
-import dev.inlay.process.log.LogOutput;
-import dev.inlay.process.log.Severity;
+import dev.inlay.process.internal.log.LogOutput;
+import dev.inlay.process.internal.log.Severity;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.IntConsumer;

@@ -5,7 +5,7 @@ import dev.inlay.controlplane.flag.Role;
 import dev.inlay.controlplane.process.EnvironmentVariables;
 import dev.inlay.controlplane.process.RoleStartException;
 import dev.inlay.internal.peer.HostAddress;
-import dev.inlay.process.flag.ParsedFlags;
+import dev.inlay.process.internal.flag.ParsedFlags;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.nio.file.Files;

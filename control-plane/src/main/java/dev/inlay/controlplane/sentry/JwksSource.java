@@ -6,7 +6,7 @@ import com.nimbusds.jose.util.DefaultResourceRetriever;
 import dev.inlay.controlplane.process.RoleStartException;
 import dev.inlay.internal.file.TextFiles;
 import dev.inlay.internal.identity.Pem;
-import dev.inlay.internal.time.Durations;
+import dev.inlay.internal.support.Durations;
 import dev.inlay.time.TimeSource;
 import java.io.IOException;
 import java.net.URI;

@@ -8,7 +8,7 @@ import dev.inlay.controlplane.process.RoleStartException;
 import dev.inlay.controlplane.sentry.StoredBundle.Part;
 import dev.inlay.internal.identity.SpiffeId;
 import dev.inlay.internal.network.identity.SentryClient;
-import dev.inlay.process.flag.ParsedFlags;
+import dev.inlay.process.internal.flag.ParsedFlags;
 import java.net.InetSocketAddress;
 import java.nio.file.Path;
 import java.util.EnumMap;

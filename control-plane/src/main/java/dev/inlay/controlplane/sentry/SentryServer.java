@@ -18,7 +18,7 @@ import dev.inlay.internal.network.identity.WorkloadIdentity;
 import dev.inlay.internal.network.metrics.ProgramMetrics;
 import dev.inlay.internal.network.peer.GrpcServer;
 import dev.inlay.internal.telemetry.GrpcCallListener;
-import dev.inlay.process.log.HostName;
+import dev.inlay.process.internal.log.HostName;
 import dev.inlay.protocol.sentry.v1.SignCertificateRequest.TokenValidator;
 import dev.inlay.time.TimeSource;
 import io.fabric8.kubernetes.client.KubernetesClient;

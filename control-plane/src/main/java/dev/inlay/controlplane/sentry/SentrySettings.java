@@ -4,7 +4,7 @@ import dev.inlay.controlplane.kubernetes.DaprResources;
 import dev.inlay.controlplane.kubernetes.KubernetesClients;
 import dev.inlay.controlplane.process.RoleStartException;
 import dev.inlay.internal.file.TextFiles;
-import dev.inlay.internal.time.Durations;
+import dev.inlay.internal.support.Durations;
 import dev.inlay.internal.yaml.YamlLimits;
 import io.fabric8.kubernetes.api.model.GenericKubernetesResource;
 import io.fabric8.kubernetes.client.KubernetesClient;

@@ -3,8 +3,8 @@ package dev.inlay.controlplane.flag;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.inlay.process.flag.Flag;
-import dev.inlay.process.flag.InvalidFlagException;
+import dev.inlay.process.internal.flag.Flag;
+import dev.inlay.process.internal.flag.InvalidFlagException;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;

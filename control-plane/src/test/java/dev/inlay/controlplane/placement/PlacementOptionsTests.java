@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.inlay.controlplane.flag.CommandLine;
 import dev.inlay.controlplane.flag.Role;
-import dev.inlay.process.flag.InvalidFlagException;
+import dev.inlay.process.internal.flag.InvalidFlagException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;

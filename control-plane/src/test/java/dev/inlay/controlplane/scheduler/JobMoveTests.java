@@ -1,6 +1,5 @@
 package dev.inlay.controlplane.scheduler;
 
-import dev.inlay.internal.boot.ManagedRuntime;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -12,6 +11,7 @@ import dev.inlay.controlplane.process.ProcessExit;
 import dev.inlay.controlplane.process.ProcessReadiness;
 import dev.inlay.internal.actor.RawActorClient;
 import dev.inlay.internal.app.AppHealth;
+import dev.inlay.internal.boot.ManagedRuntime;
 import dev.inlay.internal.boot.RuntimeBuilder;
 import dev.inlay.internal.job.client.RawJobClient;
 import dev.inlay.internal.network.metrics.ProgramMetrics;
@@ -23,7 +23,7 @@ import dev.inlay.internal.schedule.JobTarget;
 import dev.inlay.message.InvokeResponse;
 import dev.inlay.message.MessageBody;
 import dev.inlay.message.MessageHeaders;
-import dev.inlay.process.log.LogOutput;
+import dev.inlay.process.internal.log.LogOutput;
 import dev.inlay.scheduler.FailurePolicy;
 import dev.inlay.state.StateValue;
 import dev.inlay.state.StoreDelete;

@@ -19,7 +19,7 @@ import dev.inlay.internal.schedule.DueJob;
 import dev.inlay.internal.schedule.JobData;
 import dev.inlay.internal.schedule.JobKey;
 import dev.inlay.internal.schedule.JobTarget;
-import dev.inlay.process.log.LogOutput;
+import dev.inlay.process.internal.log.LogOutput;
 import dev.inlay.protocol.internal.api.CommonProtos.JobFailurePolicy;
 import dev.inlay.protocol.internal.api.CommonProtos.JobFailurePolicyConstant;
 import dev.inlay.protocol.internal.api.CommonProtos.JobFailurePolicyDrop;

@@ -6,7 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 import dev.inlay.controlplane.flag.CommandLine;
 import dev.inlay.controlplane.flag.Role;
 import dev.inlay.controlplane.process.RoleStartException;
-import dev.inlay.process.flag.InvalidFlagException;
+import dev.inlay.process.internal.flag.InvalidFlagException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;

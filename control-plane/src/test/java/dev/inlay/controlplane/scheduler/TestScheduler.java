@@ -5,7 +5,7 @@ import static org.awaitility.Awaitility.await;
 import dev.inlay.controlplane.process.ProcessExit;
 import dev.inlay.controlplane.process.ProcessReadiness;
 import dev.inlay.internal.network.metrics.ProgramMetrics;
-import dev.inlay.process.log.LogOutput;
+import dev.inlay.process.internal.log.LogOutput;
 import dev.inlay.time.TimeSource;
 import java.io.OutputStream;
 import java.net.InetSocketAddress;

@@ -1,6 +1,5 @@
 package dev.inlay.spring;
 
-import dev.inlay.annotation.InternalApi;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 import org.springframework.boot.context.properties.bind.DefaultValue;
@@ -20,7 +19,6 @@ public record StartProperties(
         @DefaultValue("summary") Log log) {
 
     /** The port's setting with its default. Only a member list tells an instance that another application may call it. */
-    @InternalApi
     public Port effectivePort(boolean isClusterMember) {
         return Objects.requireNonNullElse(port, isClusterMember ? Port.WHEN_NEEDED : Port.ALWAYS);
     }

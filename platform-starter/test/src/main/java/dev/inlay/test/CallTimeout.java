@@ -1,6 +1,6 @@
 package dev.inlay.test;
 
-import dev.inlay.internal.time.Durations;
+import dev.inlay.internal.support.Durations;
 import dev.inlay.test.RunningWork.Operation;
 import dev.inlay.time.TimeSource;
 import java.time.Duration;

@@ -1,6 +1,6 @@
 package dev.inlay.test;
 
-import dev.inlay.internal.time.ControlledScheduler;
+import dev.inlay.internal.support.ControlledScheduler;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashSet;

@@ -1,6 +1,6 @@
 package dev.inlay.test;
 
-import dev.inlay.component.local.configuration.InMemoryConfigurationStore;
+import dev.inlay.component.local.internal.configuration.InMemoryConfigurationStore;
 import dev.inlay.configuration.ConfigurationItem;
 import java.time.Duration;
 import java.util.HashMap;

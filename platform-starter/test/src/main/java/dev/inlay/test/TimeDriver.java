@@ -1,7 +1,7 @@
 package dev.inlay.test;
 
-import dev.inlay.internal.time.DetachedThreads;
-import dev.inlay.internal.time.Durations;
+import dev.inlay.internal.support.DetachedThreads;
+import dev.inlay.internal.support.Durations;
 import dev.inlay.test.RunningWork.Operation;
 import java.time.Duration;
 import java.util.List;

@@ -3,7 +3,7 @@ package dev.inlay.conversation.internal;
 import dev.inlay.conversation.RejectedPromptException;
 import dev.inlay.error.ConversationError;
 import dev.inlay.error.InlayException;
-import dev.inlay.internal.error.ErrorMessages;
+import dev.inlay.internal.support.ErrorMessages;
 
 /** A model has failed, or has refused a request. Only a refusal would be the same after a retry. */
 public final class ModelFailure extends InlayException {

@@ -2,7 +2,7 @@ package dev.inlay.internal.actor;
 
 import dev.inlay.actor.ActorKey;
 import dev.inlay.internal.schedule.TriggerTimes;
-import dev.inlay.internal.time.Durations;
+import dev.inlay.internal.support.Durations;
 import dev.inlay.time.TimeSource;
 import java.time.Instant;
 import java.util.HashMap;

@@ -1,6 +1,6 @@
 package dev.inlay.internal.actor;
 
-import dev.inlay.internal.time.Durations;
+import dev.inlay.internal.support.Durations;
 import java.time.Duration;
 import org.jspecify.annotations.Nullable;
 

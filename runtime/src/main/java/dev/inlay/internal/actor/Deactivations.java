@@ -1,7 +1,7 @@
 package dev.inlay.internal.actor;
 
 import dev.inlay.internal.actor.ActiveActors.CancelledException;
-import dev.inlay.internal.error.ErrorMessages;
+import dev.inlay.internal.support.ErrorMessages;
 import dev.inlay.internal.telemetry.ActorListener;
 import dev.inlay.internal.time.Handoff;
 import dev.inlay.time.TimeSource;

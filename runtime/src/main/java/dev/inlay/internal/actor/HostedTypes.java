@@ -5,7 +5,7 @@ import dev.inlay.internal.app.AppConfiguration;
 import dev.inlay.internal.app.AppConfiguration.ActorSettings;
 import dev.inlay.internal.app.AppConfiguration.EntitySettings;
 import dev.inlay.internal.app.AppConfiguration.Reentrancy;
-import dev.inlay.internal.time.Durations;
+import dev.inlay.internal.support.Durations;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;

@@ -5,7 +5,7 @@ import dev.inlay.app.NoResponseException;
 import dev.inlay.error.ActorError;
 import dev.inlay.error.InlayException;
 import dev.inlay.internal.resiliency.Policy;
-import dev.inlay.internal.time.Durations;
+import dev.inlay.internal.support.Durations;
 import dev.inlay.message.InvokeResponse;
 import dev.inlay.message.MessageHeaders;
 import dev.inlay.time.TimeSource;

@@ -1,7 +1,7 @@
 package dev.inlay.internal.actor;
 
 import dev.inlay.actor.ActorKey;
-import dev.inlay.internal.message.PercentEncoding;
+import dev.inlay.internal.support.PercentEncoding;
 import dev.inlay.message.MessageHeaders;
 import java.util.ArrayList;
 import java.util.List;

@@ -1,6 +1,6 @@
 package dev.inlay.internal.app;
 
-import dev.inlay.internal.message.PercentEncoding;
+import dev.inlay.internal.support.PercentEncoding;
 import dev.inlay.message.InvokeRequest;
 import java.util.List;
 import java.util.stream.Collectors;

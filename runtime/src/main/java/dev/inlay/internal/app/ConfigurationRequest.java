@@ -1,8 +1,8 @@
 package dev.inlay.internal.app;
 
 import dev.inlay.codec.TypeRef;
-import dev.inlay.internal.error.ErrorMessages;
 import dev.inlay.internal.json.AppJson;
+import dev.inlay.internal.support.ErrorMessages;
 import dev.inlay.message.InvokeRequest;
 import dev.inlay.message.InvokeResponse;
 import dev.inlay.message.MessageBody;

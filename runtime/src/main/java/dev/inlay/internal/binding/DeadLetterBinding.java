@@ -4,7 +4,7 @@ import dev.inlay.binding.BindingEvent;
 import dev.inlay.binding.BindingRequest;
 import dev.inlay.component.ComponentContext;
 import dev.inlay.internal.deadletter.DeadLetterMetadata;
-import dev.inlay.internal.error.ErrorMessages;
+import dev.inlay.internal.support.ErrorMessages;
 import java.util.HashMap;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;

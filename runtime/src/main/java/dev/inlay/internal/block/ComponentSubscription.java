@@ -5,7 +5,7 @@ import dev.inlay.component.ComponentContext;
 import dev.inlay.internal.component.ComponentCode;
 import dev.inlay.internal.component.ComponentHandle;
 import dev.inlay.internal.component.ComponentLookup;
-import dev.inlay.internal.error.ErrorMessages;
+import dev.inlay.internal.support.ErrorMessages;
 import dev.inlay.internal.time.Sessions;
 import dev.inlay.time.TimeSource;
 import java.time.Duration;

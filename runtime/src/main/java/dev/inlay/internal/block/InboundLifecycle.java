@@ -1,7 +1,7 @@
 package dev.inlay.internal.block;
 
 import dev.inlay.internal.app.AppHealth;
-import dev.inlay.internal.error.ErrorMessages;
+import dev.inlay.internal.support.ErrorMessages;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;

@@ -35,9 +35,9 @@ public final class AllowedBlockingCalls implements BlockHoundIntegration {
             builder.allowBlockingCallsInside("java.util.concurrent.ThreadPoolExecutor", method);
         }
         // Cancelling a task takes the lock of its queue, as with Reactor's schedulers.
-        builder.allowBlockingCallsInside("dev.inlay.internal.time.DetachedScheduler$Task", "dispose");
+        builder.allowBlockingCallsInside("dev.inlay.internal.support.DetachedScheduler$Task", "dispose");
         // The log of the sidecar writes lines to its output, as System.out does, which BlockHound accepts by itself.
-        builder.allowBlockingCallsInside("dev.inlay.process.log.LogOutput", "write");
+        builder.allowBlockingCallsInside("dev.inlay.process.internal.log.LogOutput", "write");
         // Reads the file of a service once, as loading a class does.
         builder.allowBlockingCallsInside("dev.inlay.internal.support.Engine$Engines", "find");
         // Reads a class file once, as loading a class does.

@@ -1,7 +1,5 @@
 package dev.inlay.internal.boot;
 
-import dev.inlay.internal.component.Manifests;
-import dev.inlay.invoke.InvokeClient;
 import dev.inlay.RuntimeOptions;
 import dev.inlay.component.AppIdentity;
 import dev.inlay.component.ComponentStatus;
@@ -15,6 +13,7 @@ import dev.inlay.internal.cluster.ClusterSettings;
 import dev.inlay.internal.cluster.ClusterStatus;
 import dev.inlay.internal.component.ComponentHandle;
 import dev.inlay.internal.component.ComponentRegistry;
+import dev.inlay.internal.component.Manifests;
 import dev.inlay.internal.component.Resource;
 import dev.inlay.internal.component.ResourceKind;
 import dev.inlay.internal.component.ResourceValueResolver;
@@ -41,9 +40,10 @@ import dev.inlay.internal.pubsub.TopicRegistry;
 import dev.inlay.internal.resiliency.ReplaceablePolicies;
 import dev.inlay.internal.schedule.JobScheduler;
 import dev.inlay.internal.state.ActorStore;
+import dev.inlay.internal.support.DetachedThreads;
 import dev.inlay.internal.telemetry.Telemetry;
 import dev.inlay.internal.time.ApplicationCode;
-import dev.inlay.internal.time.DetachedThreads;
+import dev.inlay.invoke.InvokeClient;
 import dev.inlay.metadata.MetadataClient;
 import dev.inlay.peer.NameResolver;
 import dev.inlay.peer.PeerAddress;

@@ -1,7 +1,7 @@
 package dev.inlay.internal.boot;
 
+import dev.inlay.internal.support.DetachedThreads;
 import dev.inlay.internal.time.ApplicationCode;
-import dev.inlay.internal.time.DetachedThreads;
 import dev.inlay.internal.time.Handoff;
 import dev.inlay.time.TimeSource;
 import java.util.concurrent.ThreadFactory;

@@ -1,18 +1,18 @@
 package dev.inlay.internal.boot;
 
-import dev.inlay.internal.schedule.TriggerTimes;
+import dev.inlay.codec.JsonCodec;
+import dev.inlay.internal.job.run.ActiveRun;
+import dev.inlay.internal.json.JacksonJsonCodec;
 import dev.inlay.internal.pubsub.AppReceiver;
 import dev.inlay.internal.pubsub.EventEnvelope;
-import dev.inlay.pubsub.CloudEvent;
-import dev.inlay.pubsub.BrokerMessage;
+import dev.inlay.internal.schedule.TriggerTimes;
+import dev.inlay.internal.support.Engine;
 import dev.inlay.internal.workflow.typed.Failures;
 import dev.inlay.internal.workflow.typed.activity.Attempt;
-import dev.inlay.workflow.ActivityContext;
-import dev.inlay.internal.job.run.ActiveRun;
 import dev.inlay.job.JobContext;
-import dev.inlay.codec.JacksonJsonCodec;
-import dev.inlay.codec.JsonCodec;
-import dev.inlay.internal.support.Engine;
+import dev.inlay.pubsub.BrokerMessage;
+import dev.inlay.pubsub.CloudEvent;
+import dev.inlay.workflow.ActivityContext;
 import java.time.Instant;
 import java.time.ZoneOffset;
 import java.util.Objects;

@@ -1,6 +1,6 @@
 package dev.inlay.internal.call;
 
-import dev.inlay.internal.time.BlockingCalls;
+import dev.inlay.internal.support.BlockingCalls;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.HashMap;

@@ -1,6 +1,6 @@
 package dev.inlay.internal.call;
 
-import dev.inlay.internal.error.ErrorMessages;
+import dev.inlay.internal.support.ErrorMessages;
 import org.jspecify.annotations.Nullable;
 
 /** A run has ended through no fault of its work. Its source repeats the work, and counts neither an attempt nor a crash. */

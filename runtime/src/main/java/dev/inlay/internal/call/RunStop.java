@@ -1,6 +1,6 @@
 package dev.inlay.internal.call;
 
-import dev.inlay.internal.time.Durations;
+import dev.inlay.internal.support.Durations;
 import java.time.Duration;
 import java.util.concurrent.CancellationException;
 import java.util.concurrent.TimeoutException;

@@ -1,7 +1,7 @@
 package dev.inlay.internal.cluster;
 
 import dev.inlay.internal.cluster.ClusterSettings.Calls;
-import dev.inlay.internal.error.ErrorMessages;
+import dev.inlay.internal.support.ErrorMessages;
 import dev.inlay.time.TimeSource;
 import java.time.Duration;
 import org.slf4j.LoggerFactory;

@@ -3,7 +3,7 @@ package dev.inlay.internal.cluster;
 import dev.inlay.component.AppIdentity;
 import dev.inlay.error.InlayException;
 import dev.inlay.error.InvokeError;
-import dev.inlay.internal.time.Durations;
+import dev.inlay.internal.support.Durations;
 import dev.inlay.peer.NameResolver;
 import dev.inlay.peer.PeerAddress;
 import dev.inlay.time.TimeSource;

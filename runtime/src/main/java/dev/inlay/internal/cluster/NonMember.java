@@ -2,12 +2,12 @@ package dev.inlay.internal.cluster;
 
 import dev.inlay.component.AppIdentity;
 import dev.inlay.internal.component.ComponentHandle;
-import dev.inlay.internal.error.ErrorMessages;
 import dev.inlay.internal.job.scheduler.ClusterJobScheduler;
 import dev.inlay.internal.job.scheduler.FormerCluster;
 import dev.inlay.internal.job.trigger.DatabaseClock;
 import dev.inlay.internal.placement.Placement;
 import dev.inlay.internal.schedule.JobScheduler;
+import dev.inlay.internal.support.ErrorMessages;
 import dev.inlay.internal.time.Handoff;
 import dev.inlay.time.TimeSource;
 import java.time.Duration;

@@ -3,7 +3,7 @@ package dev.inlay.internal.cluster;
 import dev.inlay.internal.cluster.ClusterSettings.Calls;
 import dev.inlay.internal.cluster.MemberDescription.Candidacy;
 import dev.inlay.internal.cluster.MemberList.Entry;
-import dev.inlay.internal.error.ErrorMessages;
+import dev.inlay.internal.support.ErrorMessages;
 import dev.inlay.peer.PeerAddress;
 import dev.inlay.time.TimeSource;
 import java.time.Duration;

@@ -4,7 +4,7 @@ import dev.inlay.component.ComponentManifest;
 import dev.inlay.component.Fault;
 import dev.inlay.component.InvalidManifestException;
 import dev.inlay.component.MetadataItem;
-import dev.inlay.internal.time.Durations;
+import dev.inlay.internal.support.Durations;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;

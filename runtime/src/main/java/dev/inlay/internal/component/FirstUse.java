@@ -1,6 +1,6 @@
 package dev.inlay.internal.component;
 
-import dev.inlay.internal.time.DetachedThreads;
+import dev.inlay.internal.support.DetachedThreads;
 import java.util.concurrent.ThreadFactory;
 
 /** Begins the initialization of a deferred component once, when the runtime has started and somebody has asked for it. Thread-safe. */

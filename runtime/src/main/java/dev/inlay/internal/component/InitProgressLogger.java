@@ -2,8 +2,8 @@ package dev.inlay.internal.component;
 
 import dev.inlay.component.ComponentInitException;
 import dev.inlay.component.ComponentManifest;
-import dev.inlay.internal.error.ErrorMessages;
-import dev.inlay.internal.time.Durations;
+import dev.inlay.internal.support.Durations;
+import dev.inlay.internal.support.ErrorMessages;
 import dev.inlay.time.TimeSource;
 import java.time.Duration;
 import java.util.concurrent.TimeoutException;

@@ -1,6 +1,6 @@
 package dev.inlay.internal.component;
 
-import dev.inlay.internal.error.ErrorMessages;
+import dev.inlay.internal.support.ErrorMessages;
 import java.util.Objects;
 import java.util.stream.Stream;
 

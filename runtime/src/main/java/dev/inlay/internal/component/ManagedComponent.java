@@ -1,6 +1,5 @@
 package dev.inlay.internal.component;
 
-import dev.inlay.internal.support.ComponentTexts;
 import dev.inlay.component.Component;
 import dev.inlay.component.ComponentCategory;
 import dev.inlay.component.ComponentContext;
@@ -9,8 +8,9 @@ import dev.inlay.component.ComponentMetadata;
 import dev.inlay.component.ComponentStatus;
 import dev.inlay.component.ComponentStatus.State;
 import dev.inlay.component.SecretSource;
-import dev.inlay.internal.error.ErrorMessages;
-import dev.inlay.internal.time.Durations;
+import dev.inlay.internal.support.ComponentTexts;
+import dev.inlay.internal.support.Durations;
+import dev.inlay.internal.support.ErrorMessages;
 import dev.inlay.time.TimeSource;
 import java.time.Duration;
 import java.util.Map;

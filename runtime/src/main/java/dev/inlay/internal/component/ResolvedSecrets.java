@@ -1,7 +1,7 @@
 package dev.inlay.internal.component;
 
 import dev.inlay.component.PermanentFailure;
-import dev.inlay.internal.error.ErrorMessages;
+import dev.inlay.internal.support.ErrorMessages;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Predicate;

@@ -4,7 +4,7 @@ import dev.inlay.component.AppIdentity;
 import dev.inlay.component.Fault;
 import dev.inlay.component.InvalidManifestException;
 import dev.inlay.component.ResourceSource;
-import dev.inlay.internal.error.ErrorMessages;
+import dev.inlay.internal.support.ErrorMessages;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

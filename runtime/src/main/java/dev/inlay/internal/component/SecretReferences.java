@@ -2,7 +2,7 @@ package dev.inlay.internal.component;
 
 import dev.inlay.component.MetadataItem;
 import dev.inlay.component.SecretSource;
-import dev.inlay.internal.error.ErrorMessages;
+import dev.inlay.internal.support.ErrorMessages;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;

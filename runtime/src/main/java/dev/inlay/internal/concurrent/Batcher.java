@@ -1,6 +1,6 @@
 package dev.inlay.internal.concurrent;
 
-import dev.inlay.internal.time.DetachedScheduler;
+import dev.inlay.internal.support.DetachedScheduler;
 import dev.inlay.internal.time.Handoff;
 import java.util.ArrayDeque;
 import java.util.ArrayList;

@@ -4,7 +4,7 @@ import dev.inlay.configuration.BlockingConfigurationClient;
 import dev.inlay.configuration.ConfigurationClient;
 import dev.inlay.configuration.ConfigurationItem;
 import dev.inlay.internal.pubsub.Subscription;
-import dev.inlay.internal.time.BlockingCalls;
+import dev.inlay.internal.support.BlockingCalls;
 import dev.inlay.time.TimeSource;
 import java.util.Collection;
 import java.util.Map;

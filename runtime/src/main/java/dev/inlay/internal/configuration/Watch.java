@@ -6,7 +6,7 @@ import dev.inlay.configuration.ConfigurationStore;
 import dev.inlay.internal.block.ComponentClient;
 import dev.inlay.internal.component.ComponentCode;
 import dev.inlay.internal.component.ComponentHandle;
-import dev.inlay.internal.error.ErrorMessages;
+import dev.inlay.internal.support.ErrorMessages;
 import dev.inlay.internal.time.Handoff;
 import dev.inlay.internal.time.Sessions;
 import dev.inlay.time.TimeSource;

@@ -1,7 +1,7 @@
 package dev.inlay.internal.contract;
 
-import dev.inlay.internal.error.ErrorMessages;
 import dev.inlay.internal.format.NewerFormatException;
+import dev.inlay.internal.support.ErrorMessages;
 import dev.inlay.internal.time.Handoff;
 import dev.inlay.time.TimeSource;
 import java.time.Duration;

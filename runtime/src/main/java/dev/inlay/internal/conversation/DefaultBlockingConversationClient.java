@@ -4,7 +4,7 @@ import dev.inlay.conversation.BlockingConversationClient;
 import dev.inlay.conversation.ConversationClient;
 import dev.inlay.conversation.ConversationRequest;
 import dev.inlay.conversation.ConversationResponse;
-import dev.inlay.internal.time.BlockingCalls;
+import dev.inlay.internal.support.BlockingCalls;
 import java.util.Objects;
 import reactor.core.publisher.Mono;
 

@@ -3,7 +3,7 @@ package dev.inlay.internal.crypto;
 import dev.inlay.crypto.BlockingCryptoClient;
 import dev.inlay.crypto.CryptoClient;
 import dev.inlay.crypto.EncryptOptions;
-import dev.inlay.internal.failure.CallerErrors;
+import dev.inlay.internal.support.CallerErrors;
 import java.nio.ByteBuffer;
 import org.jspecify.annotations.Nullable;
 import org.reactivestreams.Publisher;

@@ -1,6 +1,6 @@
 package dev.inlay.internal.delivery;
 
-import dev.inlay.internal.time.Durations;
+import dev.inlay.internal.support.Durations;
 import java.time.Duration;
 import java.util.Map;
 import java.util.function.Function;

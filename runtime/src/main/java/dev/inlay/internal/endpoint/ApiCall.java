@@ -2,7 +2,7 @@ package dev.inlay.internal.endpoint;
 
 import dev.inlay.error.CommonError;
 import dev.inlay.error.InlayException;
-import dev.inlay.internal.message.PercentEncoding;
+import dev.inlay.internal.support.PercentEncoding;
 import dev.inlay.message.InvokeRequest;
 import java.nio.charset.StandardCharsets;
 import java.util.List;

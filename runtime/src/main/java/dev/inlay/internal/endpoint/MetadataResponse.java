@@ -1,7 +1,7 @@
 package dev.inlay.internal.endpoint;
 
 import com.fasterxml.jackson.core.JsonGenerator;
-import dev.inlay.internal.time.Durations;
+import dev.inlay.internal.support.Durations;
 import dev.inlay.message.InvokeResponse;
 import dev.inlay.metadata.RuntimeMetadata;
 import java.io.IOException;

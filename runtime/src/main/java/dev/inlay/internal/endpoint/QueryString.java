@@ -1,6 +1,6 @@
 package dev.inlay.internal.endpoint;
 
-import dev.inlay.internal.message.PercentEncoding;
+import dev.inlay.internal.support.PercentEncoding;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.HashMap;

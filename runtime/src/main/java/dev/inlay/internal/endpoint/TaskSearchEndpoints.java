@@ -5,7 +5,7 @@ import static dev.inlay.internal.endpoint.JobControlEndpoints.text;
 import com.fasterxml.jackson.core.JsonGenerator;
 import dev.inlay.error.CommonError;
 import dev.inlay.error.InlayException;
-import dev.inlay.internal.error.ErrorMessages;
+import dev.inlay.internal.support.ErrorMessages;
 import dev.inlay.job.JobClient;
 import dev.inlay.job.TaskCount;
 import dev.inlay.job.TaskInfo;

@@ -2,7 +2,7 @@ package dev.inlay.internal.lock;
 
 import dev.inlay.error.InlayException;
 import dev.inlay.error.LockError;
-import dev.inlay.internal.time.BlockingCalls;
+import dev.inlay.internal.support.BlockingCalls;
 import dev.inlay.lock.BlockingHeldLock;
 import dev.inlay.lock.BlockingLockClient;
 import dev.inlay.lock.HeldLock;

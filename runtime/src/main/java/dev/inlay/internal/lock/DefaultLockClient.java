@@ -2,7 +2,7 @@ package dev.inlay.internal.lock;
 
 import dev.inlay.error.InlayException;
 import dev.inlay.error.LockError;
-import dev.inlay.internal.failure.CallerErrors;
+import dev.inlay.internal.support.CallerErrors;
 import dev.inlay.lock.BlockingLockClient;
 import dev.inlay.lock.HeldLock;
 import dev.inlay.lock.LockClient;

@@ -1,7 +1,7 @@
 package dev.inlay.internal.lock;
 
-import dev.inlay.internal.error.ErrorMessages;
 import dev.inlay.internal.lock.StoreCalls.Operation;
+import dev.inlay.internal.support.ErrorMessages;
 import dev.inlay.internal.time.Handoff;
 import dev.inlay.lock.HeldLock;
 import dev.inlay.lock.LockStore;

@@ -2,7 +2,7 @@ package dev.inlay.internal.peer;
 
 import dev.inlay.error.ErrorCode.GrpcStatus;
 import dev.inlay.error.InlayException;
-import dev.inlay.internal.error.ErrorMessages;
+import dev.inlay.internal.support.ErrorMessages;
 import org.jspecify.annotations.Nullable;
 
 /** A failure of one of the runtime's own actors that another instance receives with this gRPC code, and with the text of the cause. */

@@ -2,7 +2,7 @@ package dev.inlay.internal.peer;
 
 import dev.inlay.app.NoResponseException;
 import dev.inlay.error.ErrorCode.GrpcStatus;
-import dev.inlay.internal.error.ErrorMessages;
+import dev.inlay.internal.support.ErrorMessages;
 import dev.inlay.message.GrpcOutcome;
 import dev.inlay.peer.PeerException;
 import java.util.Objects;

@@ -9,7 +9,7 @@ import dev.inlay.internal.deadletter.OwnDeadLetters;
 import dev.inlay.internal.deadletter.OwnDeadLetters.Place;
 import dev.inlay.internal.deadletter.UndeliverableException;
 import dev.inlay.internal.delivery.HandBackException;
-import dev.inlay.internal.error.ErrorMessages;
+import dev.inlay.internal.support.ErrorMessages;
 import dev.inlay.internal.telemetry.FailureListener;
 import dev.inlay.pubsub.BrokerMessage;
 import dev.inlay.pubsub.MessageBroker;

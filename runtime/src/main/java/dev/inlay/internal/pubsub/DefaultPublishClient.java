@@ -2,9 +2,9 @@ package dev.inlay.internal.pubsub;
 
 import dev.inlay.codec.JsonCodec;
 import dev.inlay.codec.TypedValue;
-import dev.inlay.internal.event.ContentType;
-import dev.inlay.internal.failure.CallerErrors;
 import dev.inlay.internal.json.JsonText;
+import dev.inlay.internal.support.CallerErrors;
+import dev.inlay.internal.support.ContentType;
 import dev.inlay.message.MessageHeaders;
 import dev.inlay.pubsub.CloudEvent;
 import dev.inlay.pubsub.PublishClient;

@@ -6,7 +6,7 @@ import dev.inlay.internal.concurrent.RateLimit;
 import dev.inlay.internal.deadletter.DeadLetterMetadata;
 import dev.inlay.internal.delivery.HandBackException;
 import dev.inlay.internal.delivery.MessagePosition;
-import dev.inlay.internal.error.ErrorMessages;
+import dev.inlay.internal.support.ErrorMessages;
 import dev.inlay.message.MessageHeaders;
 import dev.inlay.pubsub.BrokerMessage;
 import dev.inlay.pubsub.MessageBroker;

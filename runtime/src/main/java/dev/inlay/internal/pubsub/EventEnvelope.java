@@ -1,12 +1,12 @@
 package dev.inlay.internal.pubsub;
 
-import dev.inlay.internal.support.EventMetadata;
 import dev.inlay.codec.CodecException;
 import dev.inlay.codec.JsonCodec;
 import dev.inlay.internal.event.BinaryMode;
-import dev.inlay.internal.event.ContentType;
 import dev.inlay.internal.json.JsonText;
 import dev.inlay.internal.message.RandomIds;
+import dev.inlay.internal.support.ContentType;
+import dev.inlay.internal.support.EventMetadata;
 import dev.inlay.internal.telemetry.TraceHeaders;
 import dev.inlay.message.MessageHeaders;
 import dev.inlay.pubsub.BrokerMessage;

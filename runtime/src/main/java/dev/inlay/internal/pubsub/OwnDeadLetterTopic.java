@@ -4,7 +4,7 @@ import dev.inlay.internal.concurrent.RateLimit;
 import dev.inlay.internal.deadletter.OwnDeadLetters;
 import dev.inlay.internal.deadletter.OwnDeadLetters.Place;
 import dev.inlay.internal.deadletter.OwnDeadLetters.Usage;
-import dev.inlay.internal.error.ErrorMessages;
+import dev.inlay.internal.support.ErrorMessages;
 import dev.inlay.pubsub.BrokerMessage;
 import dev.inlay.pubsub.MessageBroker;
 import dev.inlay.time.TimeSource;

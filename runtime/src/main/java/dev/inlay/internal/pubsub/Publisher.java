@@ -1,6 +1,5 @@
 package dev.inlay.internal.pubsub;
 
-import dev.inlay.internal.support.EventMetadata;
 import dev.inlay.codec.CodecException;
 import dev.inlay.codec.JsonCodec;
 import dev.inlay.component.ComponentContext;
@@ -13,11 +12,12 @@ import dev.inlay.internal.call.ContextText;
 import dev.inlay.internal.call.EventContext;
 import dev.inlay.internal.call.StoredContext;
 import dev.inlay.internal.deadletter.DeadLetterMetadata;
-import dev.inlay.internal.error.ErrorMessages;
 import dev.inlay.internal.json.CheckedCodec;
 import dev.inlay.internal.json.Unicode;
 import dev.inlay.internal.message.RandomIds;
 import dev.inlay.internal.resiliency.ResiliencyPolicies.ComponentKind;
+import dev.inlay.internal.support.ErrorMessages;
+import dev.inlay.internal.support.EventMetadata;
 import dev.inlay.internal.telemetry.ComponentObservation;
 import dev.inlay.internal.telemetry.Telemetry;
 import dev.inlay.message.MessageHeaders;

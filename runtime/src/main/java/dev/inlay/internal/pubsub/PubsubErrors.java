@@ -4,7 +4,7 @@ import dev.inlay.error.ErrorDetail;
 import dev.inlay.error.InlayException;
 import dev.inlay.error.PubsubError;
 import dev.inlay.internal.component.Outages;
-import dev.inlay.internal.error.ErrorMessages;
+import dev.inlay.internal.support.ErrorMessages;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;

@@ -1,8 +1,8 @@
 package dev.inlay.internal.pubsub;
 
-import dev.inlay.internal.support.EventMetadata;
 import dev.inlay.internal.deadletter.DeadLetterMetadata;
-import dev.inlay.internal.text.BooleanText;
+import dev.inlay.internal.support.BooleanText;
+import dev.inlay.internal.support.EventMetadata;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;

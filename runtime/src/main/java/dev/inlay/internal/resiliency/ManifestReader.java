@@ -9,7 +9,7 @@ import dev.inlay.internal.resiliency.ResiliencyManifest.AppTarget;
 import dev.inlay.internal.resiliency.ResiliencyManifest.BreakerScope;
 import dev.inlay.internal.resiliency.ResiliencyManifest.ComponentTarget;
 import dev.inlay.internal.resiliency.ResiliencyManifest.PolicyNames;
-import dev.inlay.internal.time.Durations;
+import dev.inlay.internal.support.Durations;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;

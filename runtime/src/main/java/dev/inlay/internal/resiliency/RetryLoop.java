@@ -1,7 +1,7 @@
 package dev.inlay.internal.resiliency;
 
 import dev.inlay.internal.resiliency.PolicyListener.Kind;
-import dev.inlay.internal.time.Durations;
+import dev.inlay.internal.support.Durations;
 import dev.inlay.resiliency.CircuitBreakerOpenException;
 import dev.inlay.time.TimeSource;
 import io.github.resilience4j.core.IntervalFunction;

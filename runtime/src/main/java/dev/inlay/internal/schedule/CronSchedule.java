@@ -5,6 +5,7 @@ import com.cronutils.model.definition.CronDefinition;
 import com.cronutils.model.definition.CronDefinitionBuilder;
 import com.cronutils.model.time.ExecutionTime;
 import com.cronutils.parser.CronParser;
+import dev.inlay.internal.support.ScheduleSyntax;
 import java.time.Instant;
 import java.time.ZoneId;
 import java.time.ZonedDateTime;

@@ -1,6 +1,6 @@
 package dev.inlay.internal.schedule;
 
-import dev.inlay.internal.time.Durations;
+import dev.inlay.internal.support.Durations;
 import java.time.DateTimeException;
 import java.time.Duration;
 import java.time.Instant;

@@ -1,6 +1,6 @@
 package dev.inlay.internal.schedule;
 
-import dev.inlay.internal.error.ErrorMessages;
+import dev.inlay.internal.support.ErrorMessages;
 import dev.inlay.scheduler.FailurePolicy;
 import java.time.Duration;
 import java.time.Instant;

@@ -1,5 +1,6 @@
 package dev.inlay.internal.schedule;
 
+import dev.inlay.internal.support.ScheduleSyntax;
 import dev.inlay.scheduler.FailurePolicy;
 import java.time.Duration;
 import java.time.Instant;

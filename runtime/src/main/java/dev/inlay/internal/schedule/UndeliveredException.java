@@ -2,7 +2,7 @@ package dev.inlay.internal.schedule;
 
 import dev.inlay.internal.contract.NotUnderstoodException;
 import dev.inlay.internal.encryption.UndecryptableException;
-import dev.inlay.internal.error.ErrorMessages;
+import dev.inlay.internal.support.ErrorMessages;
 
 /** A trigger has certainly not reached the application, so it does not count as an attempt. */
 public final class UndeliveredException extends RuntimeException {

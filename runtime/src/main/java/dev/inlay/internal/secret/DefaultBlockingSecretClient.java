@@ -1,6 +1,6 @@
 package dev.inlay.internal.secret;
 
-import dev.inlay.internal.time.BlockingCalls;
+import dev.inlay.internal.support.BlockingCalls;
 import dev.inlay.secret.BlockingSecretClient;
 import dev.inlay.secret.SecretClient;
 import java.util.Map;

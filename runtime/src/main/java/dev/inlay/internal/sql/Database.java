@@ -1,6 +1,6 @@
 package dev.inlay.internal.sql;
 
-import dev.inlay.internal.time.DetachedScheduler;
+import dev.inlay.internal.support.DetachedScheduler;
 import dev.inlay.internal.time.Handoff;
 import java.sql.SQLException;
 import java.sql.SQLTimeoutException;

@@ -1,6 +1,6 @@
 package dev.inlay.internal.state;
 
-import dev.inlay.internal.error.ErrorMessages;
+import dev.inlay.internal.support.ErrorMessages;
 import dev.inlay.state.BulkStateException;
 import dev.inlay.state.Concurrency;
 import dev.inlay.state.StateOutcomeUnknownException;

@@ -1,7 +1,7 @@
 package dev.inlay.internal.state;
 
 import dev.inlay.codec.TypeRef;
-import dev.inlay.internal.time.BlockingCalls;
+import dev.inlay.internal.support.BlockingCalls;
 import dev.inlay.state.BlockingStateClient;
 import dev.inlay.state.StateClient;
 import dev.inlay.state.StateEntry;

@@ -5,7 +5,7 @@ import dev.inlay.codec.TypeRef;
 import dev.inlay.error.InlayException;
 import dev.inlay.error.StateError;
 import dev.inlay.internal.contract.StateValues;
-import dev.inlay.internal.failure.CallerErrors;
+import dev.inlay.internal.support.CallerErrors;
 import dev.inlay.state.BlockingStateClient;
 import dev.inlay.state.BulkStateException;
 import dev.inlay.state.Consistency;

@@ -4,7 +4,7 @@ import dev.inlay.codec.JsonCodec;
 import dev.inlay.component.ComponentContext;
 import dev.inlay.internal.component.ComponentHandle;
 import dev.inlay.internal.component.ComponentLookup;
-import dev.inlay.internal.error.ErrorMessages;
+import dev.inlay.internal.support.ErrorMessages;
 import dev.inlay.state.ExpectedValue;
 import dev.inlay.state.StateFeature;
 import dev.inlay.state.StateStore;

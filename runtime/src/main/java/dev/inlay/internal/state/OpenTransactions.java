@@ -1,8 +1,8 @@
 package dev.inlay.internal.state;
 
 import dev.inlay.internal.component.ComponentHandle;
-import dev.inlay.internal.failure.CallerErrors;
 import dev.inlay.internal.state.JoinableStore.Reach;
+import dev.inlay.internal.support.CallerErrors;
 import dev.inlay.state.StateStore;
 import java.util.List;
 import reactor.core.publisher.Flux;

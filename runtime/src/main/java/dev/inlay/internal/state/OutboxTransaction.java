@@ -1,7 +1,7 @@
 package dev.inlay.internal.state;
 
 import dev.inlay.codec.JsonCodec;
-import dev.inlay.internal.text.BooleanText;
+import dev.inlay.internal.support.BooleanText;
 import dev.inlay.message.MessageHeaders;
 import dev.inlay.pubsub.PublishRequest;
 import dev.inlay.state.StateStore;

@@ -2,8 +2,8 @@ package dev.inlay.internal.state;
 
 import dev.inlay.component.AppIdentity;
 import dev.inlay.internal.component.ComponentHandle;
-import dev.inlay.internal.error.ErrorMessages;
 import dev.inlay.internal.state.LeaseClaim.Outcome;
+import dev.inlay.internal.support.ErrorMessages;
 import dev.inlay.internal.time.Handoff;
 import dev.inlay.state.StateStore;
 import dev.inlay.time.TimeSource;

@@ -1,6 +1,6 @@
 package dev.inlay.internal.state;
 
-import dev.inlay.internal.time.Durations;
+import dev.inlay.internal.support.Durations;
 import java.time.Duration;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;

@@ -1,7 +1,7 @@
 package dev.inlay.internal.telemetry;
 
 import dev.inlay.internal.component.ManifestFields;
-import dev.inlay.internal.time.Durations;
+import dev.inlay.internal.support.Durations;
 import java.net.URLDecoder;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;

@@ -1,5 +1,6 @@
 package dev.inlay.internal.time;
 
+import dev.inlay.internal.support.DetachedThreads;
 import java.util.List;
 import java.util.concurrent.ScheduledThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;

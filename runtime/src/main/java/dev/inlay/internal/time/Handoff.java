@@ -1,5 +1,7 @@
 package dev.inlay.internal.time;
 
+import dev.inlay.internal.support.ControlledScheduler;
+import dev.inlay.internal.support.DetachedScheduler;
 import java.time.Duration;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.function.UnaryOperator;

@@ -2,8 +2,8 @@ package dev.inlay.internal.workflow;
 
 import dev.inlay.error.ActorError;
 import dev.inlay.error.ErrorCode.GrpcStatus;
-import dev.inlay.internal.error.ErrorMessages;
 import dev.inlay.internal.peer.ActorStatusException;
+import dev.inlay.internal.support.ErrorMessages;
 import dev.inlay.internal.workflow.core.Refusal;
 import dev.inlay.internal.workflow.core.WorkflowException;
 import dev.inlay.peer.PeerException;

@@ -2,7 +2,7 @@ package dev.inlay.internal.workflow;
 
 import dev.inlay.component.AppIdentity;
 import dev.inlay.internal.concurrent.Limiter;
-import dev.inlay.internal.error.ErrorMessages;
+import dev.inlay.internal.support.ErrorMessages;
 import dev.inlay.internal.time.Handoff;
 import dev.inlay.internal.workflow.core.Arrival;
 import dev.inlay.internal.workflow.core.Events;

@@ -4,7 +4,7 @@ import dev.inlay.internal.concurrent.LazyRetry;
 import dev.inlay.internal.concurrent.Limiter;
 import dev.inlay.internal.concurrent.QueueLimit;
 import dev.inlay.internal.delivery.Backoff;
-import dev.inlay.internal.error.ErrorMessages;
+import dev.inlay.internal.support.ErrorMessages;
 import dev.inlay.internal.workflow.activation.Command;
 import dev.inlay.internal.workflow.activation.RecoveryReminder;
 import dev.inlay.internal.workflow.activation.Request;

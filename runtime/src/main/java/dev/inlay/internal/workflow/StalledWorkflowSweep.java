@@ -2,8 +2,8 @@ package dev.inlay.internal.workflow;
 
 import dev.inlay.internal.actor.RuntimeActors;
 import dev.inlay.internal.delivery.Backoff;
-import dev.inlay.internal.error.ErrorMessages;
 import dev.inlay.internal.state.WorkflowRow;
+import dev.inlay.internal.support.ErrorMessages;
 import dev.inlay.internal.workflow.activation.Request;
 import dev.inlay.internal.workflow.search.WorkflowQuery;
 import dev.inlay.internal.workflow.search.WorkflowSearch;

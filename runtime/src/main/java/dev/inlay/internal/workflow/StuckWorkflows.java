@@ -1,7 +1,7 @@
 package dev.inlay.internal.workflow;
 
 import dev.inlay.error.InlayException;
-import dev.inlay.internal.error.ErrorMessages;
+import dev.inlay.internal.support.ErrorMessages;
 import dev.inlay.internal.telemetry.WorkflowListener;
 import dev.inlay.internal.workflow.activation.RecoveryReminder;
 import dev.inlay.internal.workflow.core.StuckException;

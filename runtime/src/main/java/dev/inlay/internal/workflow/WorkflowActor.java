@@ -2,7 +2,7 @@ package dev.inlay.internal.workflow;
 
 import dev.inlay.actor.ActorKey;
 import dev.inlay.internal.actor.RuntimeActors;
-import dev.inlay.internal.error.ErrorMessages;
+import dev.inlay.internal.support.ErrorMessages;
 import dev.inlay.internal.workflow.activation.Activation;
 import dev.inlay.internal.workflow.activation.Command;
 import dev.inlay.internal.workflow.activation.Input;

@@ -1,7 +1,7 @@
 package dev.inlay.internal.workflow;
 
 import dev.inlay.internal.component.ManifestFields;
-import dev.inlay.internal.time.Durations;
+import dev.inlay.internal.support.Durations;
 import dev.inlay.internal.workflow.activation.CommitOrder;
 import java.time.Duration;
 import java.util.HashMap;

@@ -1,18 +1,18 @@
 package dev.inlay.internal.actor;
 
-import dev.inlay.internal.peer.TestPeerErrors;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.inlay.actor.ActorKey;
 import dev.inlay.error.InlayException;
-import dev.inlay.internal.error.ErrorMessages;
 import dev.inlay.internal.peer.ActorReminder;
 import dev.inlay.internal.peer.OutgoingActorCalls;
+import dev.inlay.internal.peer.TestPeerErrors;
 import dev.inlay.internal.resiliency.ResiliencyPolicies;
 import dev.inlay.internal.schedule.JobData;
 import dev.inlay.internal.schedule.TriggerOutcome;
 import dev.inlay.internal.schedule.UndeliveredException;
+import dev.inlay.internal.support.ErrorMessages;
 import dev.inlay.internal.telemetry.ActorListener;
 import dev.inlay.internal.telemetry.Telemetry;
 import dev.inlay.message.InvokeRequest;

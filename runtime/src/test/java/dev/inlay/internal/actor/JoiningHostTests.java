@@ -1,16 +1,16 @@
 package dev.inlay.internal.actor;
 
-import dev.inlay.internal.peer.TestPeerErrors;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.inlay.actor.ActorKey;
 import dev.inlay.error.ActorError;
 import dev.inlay.error.InlayException;
-import dev.inlay.internal.error.ErrorMessages;
 import dev.inlay.internal.peer.ActorReminder;
 import dev.inlay.internal.peer.OutgoingActorCalls;
+import dev.inlay.internal.peer.TestPeerErrors;
 import dev.inlay.internal.placement.MemberPlacement;
 import dev.inlay.internal.placement.Placements;
+import dev.inlay.internal.support.ErrorMessages;
 import dev.inlay.message.InvokeRequest;
 import dev.inlay.message.InvokeResponse;
 import dev.inlay.message.MessageBody;

@@ -1,6 +1,5 @@
 package dev.inlay.internal.actor;
 
-import dev.inlay.internal.boot.ManagedRuntime;
 import static org.awaitility.Awaitility.await;
 
 import dev.inlay.RuntimeOptions;
@@ -9,8 +8,9 @@ import dev.inlay.component.ComponentManifest;
 import dev.inlay.component.ResourceSource;
 import dev.inlay.error.InlayException;
 import dev.inlay.internal.app.AppHealth;
+import dev.inlay.internal.boot.ManagedRuntime;
 import dev.inlay.internal.boot.RuntimeBuilder;
-import dev.inlay.internal.error.ErrorMessages;
+import dev.inlay.internal.support.ErrorMessages;
 import dev.inlay.internal.telemetry.ActorListener;
 import dev.inlay.internal.telemetry.Telemetry;
 import dev.inlay.message.InvokeRequest;

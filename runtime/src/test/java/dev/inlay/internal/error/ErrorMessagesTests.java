@@ -2,6 +2,7 @@ package dev.inlay.internal.error;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.inlay.internal.support.ErrorMessages;
 import java.io.IOException;
 import java.net.UnknownHostException;
 import java.nio.file.AccessDeniedException;

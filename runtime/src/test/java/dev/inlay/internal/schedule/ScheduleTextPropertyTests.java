@@ -2,7 +2,7 @@ package dev.inlay.internal.schedule;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.inlay.internal.time.Durations;
+import dev.inlay.internal.support.Durations;
 import java.time.Instant;
 import java.time.ZoneOffset;
 import java.util.function.Supplier;

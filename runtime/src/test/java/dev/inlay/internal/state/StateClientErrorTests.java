@@ -11,7 +11,7 @@ import dev.inlay.error.ComponentError;
 import dev.inlay.error.ErrorCode.GrpcStatus;
 import dev.inlay.error.ErrorDetail;
 import dev.inlay.error.StateError;
-import dev.inlay.internal.error.Rewording;
+import dev.inlay.internal.support.Rewording;
 import dev.inlay.state.BulkStateException;
 import dev.inlay.state.EtagMismatchException;
 import dev.inlay.state.InvalidEtagException;

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import ch.qos.logback.classic.Level;
 import dev.inlay.internal.component.LogLines;
+import dev.inlay.internal.support.BooleanText;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 

@@ -2,6 +2,8 @@ package dev.inlay.internal.time;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.inlay.internal.support.DetachedScheduler;
+import dev.inlay.internal.support.DetachedThreads;
 import java.util.concurrent.ThreadFactory;
 import org.junit.jupiter.api.Test;
 

@@ -2,6 +2,7 @@ package dev.inlay.internal.time;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.inlay.internal.support.Durations;
 import java.time.Duration;
 import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;

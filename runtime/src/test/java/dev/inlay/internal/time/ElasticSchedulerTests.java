@@ -3,6 +3,7 @@ package dev.inlay.internal.time;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.inlay.internal.support.DetachedThreads;
 import java.time.Duration;
 import java.util.Set;
 import java.util.concurrent.Callable;

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.inlay.internal.call.CrashCounter;
 import dev.inlay.internal.call.CrashGuard;
-import dev.inlay.internal.time.DetachedThreads;
+import dev.inlay.internal.support.DetachedThreads;
 import dev.inlay.internal.workflow.core.WorkflowTask;
 import dev.inlay.internal.workflow.typed.BeanWorkflows;
 import dev.inlay.internal.workflow.typed.activity.ActivityBean;

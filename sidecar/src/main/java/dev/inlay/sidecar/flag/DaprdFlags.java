@@ -1,17 +1,17 @@
 package dev.inlay.sidecar.flag;
 
-import static dev.inlay.process.flag.Flag.count;
-import static dev.inlay.process.flag.Flag.duration;
-import static dev.inlay.process.flag.Flag.number;
-import static dev.inlay.process.flag.Flag.text;
-import static dev.inlay.process.flag.Flag.texts;
-import static dev.inlay.process.flag.Flag.toggle;
+import static dev.inlay.process.internal.flag.Flag.count;
+import static dev.inlay.process.internal.flag.Flag.duration;
+import static dev.inlay.process.internal.flag.Flag.number;
+import static dev.inlay.process.internal.flag.Flag.text;
+import static dev.inlay.process.internal.flag.Flag.texts;
+import static dev.inlay.process.internal.flag.Flag.toggle;
 
-import dev.inlay.process.flag.Flag;
-import dev.inlay.process.flag.FlagParser;
-import dev.inlay.process.flag.InvalidFlagException;
-import dev.inlay.process.flag.ParsedFlags;
-import dev.inlay.process.flag.Usage;
+import dev.inlay.process.internal.flag.Flag;
+import dev.inlay.process.internal.flag.FlagParser;
+import dev.inlay.process.internal.flag.InvalidFlagException;
+import dev.inlay.process.internal.flag.ParsedFlags;
+import dev.inlay.process.internal.flag.Usage;
 import java.util.ArrayList;
 import java.util.List;
 

@@ -1,8 +1,8 @@
 package dev.inlay.sidecar.life;
 
-import dev.inlay.internal.time.Durations;
-import dev.inlay.process.log.LogOutput;
-import dev.inlay.process.log.Severity;
+import dev.inlay.internal.support.Durations;
+import dev.inlay.process.internal.log.LogOutput;
+import dev.inlay.process.internal.log.Severity;
 import dev.inlay.time.TimeSource;
 import java.time.Duration;
 import java.util.Objects;

@@ -2,7 +2,7 @@ package dev.inlay.sidecar.modules;
 
 import dev.inlay.component.ComponentFactory;
 import dev.inlay.component.ComponentFactorySource;
-import dev.inlay.component.pluggable.PluggableComponentSource;
+import dev.inlay.component.pluggable.internal.PluggableComponentSource;
 import java.util.Locale;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;

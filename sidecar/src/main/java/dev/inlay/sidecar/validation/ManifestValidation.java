@@ -1,6 +1,5 @@
 package dev.inlay.sidecar.validation;
 
-import dev.inlay.internal.component.ComponentResources;
 import dev.inlay.RuntimeOptions;
 import dev.inlay.codec.JsonCodec;
 import dev.inlay.component.ComponentManifest;
@@ -9,14 +8,15 @@ import dev.inlay.component.InvalidManifestException;
 import dev.inlay.component.MetadataItem;
 import dev.inlay.component.ResourceSource;
 import dev.inlay.internal.boot.RuntimeBuilder;
+import dev.inlay.internal.component.ComponentResources;
 import dev.inlay.internal.component.Manifests;
 import dev.inlay.internal.component.ResourceKind;
 import dev.inlay.internal.component.reload.FolderSource;
 import dev.inlay.internal.endpoint.ApiConfiguration;
-import dev.inlay.process.log.JavaLogging;
-import dev.inlay.process.log.LogOutput;
-import dev.inlay.process.log.LogSettings;
-import dev.inlay.process.log.Severity;
+import dev.inlay.process.internal.log.JavaLogging;
+import dev.inlay.process.internal.log.LogOutput;
+import dev.inlay.process.internal.log.LogSettings;
+import dev.inlay.process.internal.log.Severity;
 import dev.inlay.time.TimeSource;
 import java.io.BufferedReader;
 import java.io.ByteArrayOutputStream;

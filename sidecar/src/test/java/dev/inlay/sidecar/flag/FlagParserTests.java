@@ -3,8 +3,8 @@ package dev.inlay.sidecar.flag;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
-import dev.inlay.process.flag.InvalidFlagException;
-import dev.inlay.process.flag.ParsedFlags;
+import dev.inlay.process.internal.flag.InvalidFlagException;
+import dev.inlay.process.internal.flag.ParsedFlags;
 import java.time.Duration;
 import java.util.List;
 import java.util.stream.Stream;

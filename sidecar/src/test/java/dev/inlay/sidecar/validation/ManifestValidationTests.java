@@ -3,8 +3,8 @@ package dev.inlay.sidecar.validation;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
-import dev.inlay.process.log.LogOutput;
-import dev.inlay.process.log.LogSettings;
+import dev.inlay.process.internal.log.LogOutput;
+import dev.inlay.process.internal.log.LogSettings;
 import dev.inlay.sidecar.validation.ManifestValidation.Reply;
 import dev.inlay.sidecar.validation.ManifestValidation.Request;
 import java.io.IOException;

@@ -4,14 +4,14 @@ import static dev.inlay.testkit.binding.BindingChecks.bytes;
 import static dev.inlay.testkit.binding.BindingChecks.eventually;
 import static dev.inlay.testkit.binding.BindingChecks.when;
 import static dev.inlay.testkit.binding.BindingChecks.with;
-import static dev.inlay.testkit.component.Calls.await;
+import static dev.inlay.testkit.internal.component.Calls.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.inlay.binding.InputBinding;
 import dev.inlay.component.Component;
-import dev.inlay.testkit.component.Calls;
 import dev.inlay.testkit.component.ComponentRules;
 import dev.inlay.testkit.component.Failover;
+import dev.inlay.testkit.internal.component.Calls;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;

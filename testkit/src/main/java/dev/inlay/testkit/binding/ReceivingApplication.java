@@ -1,7 +1,6 @@
 package dev.inlay.testkit.binding;
 
-import dev.inlay.internal.boot.ManagedRuntime;
-import static dev.inlay.testkit.component.Calls.await;
+import static dev.inlay.testkit.internal.component.Calls.await;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.inlay.RuntimeOptions;
@@ -17,6 +16,7 @@ import dev.inlay.component.MetadataField;
 import dev.inlay.component.ResourceSource;
 import dev.inlay.internal.app.AppChannel;
 import dev.inlay.internal.app.AppHealth;
+import dev.inlay.internal.boot.ManagedRuntime;
 import dev.inlay.internal.boot.RuntimeBuilder;
 import dev.inlay.message.InvokeRequest;
 import dev.inlay.message.InvokeResponse;

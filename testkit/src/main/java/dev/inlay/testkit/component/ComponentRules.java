@@ -1,6 +1,7 @@
 package dev.inlay.testkit.component;
 
 import dev.inlay.component.Component;
+import dev.inlay.testkit.internal.component.Calls;
 import org.junit.jupiter.api.Test;
 
 /** What every {@link Component} promises. Part of the kit of each kind. */

@@ -1,16 +1,16 @@
 package dev.inlay.testkit.configuration;
 
-import static dev.inlay.testkit.component.Calls.await;
-import static dev.inlay.testkit.component.Calls.result;
+import static dev.inlay.testkit.internal.component.Calls.await;
+import static dev.inlay.testkit.internal.component.Calls.result;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.inlay.configuration.ConfigurationItem;
 import dev.inlay.configuration.ConfigurationStore;
 import dev.inlay.internal.configuration.ConfigurationBlock;
 import dev.inlay.internal.resiliency.ResiliencyPolicies;
-import dev.inlay.testkit.component.Calls;
 import dev.inlay.testkit.component.ComponentRules;
 import dev.inlay.testkit.internal.OneComponent;
+import dev.inlay.testkit.internal.component.Calls;
 import dev.inlay.time.TimeSource;
 import java.time.Duration;
 import java.util.HashMap;

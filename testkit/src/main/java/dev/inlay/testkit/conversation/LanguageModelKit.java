@@ -4,9 +4,9 @@ import static dev.inlay.conversation.ConversationMessage.assistant;
 import static dev.inlay.conversation.ConversationMessage.system;
 import static dev.inlay.conversation.ConversationMessage.toolResult;
 import static dev.inlay.conversation.ConversationMessage.user;
-import static dev.inlay.testkit.component.Calls.await;
-import static dev.inlay.testkit.component.Calls.failureOf;
-import static dev.inlay.testkit.component.Calls.result;
+import static dev.inlay.testkit.internal.component.Calls.await;
+import static dev.inlay.testkit.internal.component.Calls.failureOf;
+import static dev.inlay.testkit.internal.component.Calls.result;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 

@@ -2,9 +2,9 @@ package dev.inlay.testkit.crypto;
 
 import static dev.inlay.crypto.KeyWrapAlgorithm.A256KW;
 import static dev.inlay.crypto.KeyWrapAlgorithm.RSA_OAEP_256;
-import static dev.inlay.testkit.component.Calls.await;
-import static dev.inlay.testkit.component.Calls.failureOf;
-import static dev.inlay.testkit.component.Calls.result;
+import static dev.inlay.testkit.internal.component.Calls.await;
+import static dev.inlay.testkit.internal.component.Calls.failureOf;
+import static dev.inlay.testkit.internal.component.Calls.result;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.inlay.component.Component;

@@ -2,7 +2,6 @@ package dev.inlay.testkit.process;
 
 import static org.awaitility.Awaitility.await;
 
-import dev.inlay.annotation.InternalApi;
 import java.io.File;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -20,7 +19,6 @@ import java.util.concurrent.Callable;
 import java.util.concurrent.TimeUnit;
 
 /** A program that this JVM has started. Its output goes to a file, and it ends with this JVM at the latest. */
-@InternalApi
 public final class ChildProcess implements AutoCloseable {
 
     private static final Duration START_LIMIT = Duration.ofMinutes(5);

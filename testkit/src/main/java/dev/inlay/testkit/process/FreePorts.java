@@ -2,7 +2,6 @@ package dev.inlay.testkit.process;
 
 import static org.awaitility.Awaitility.await;
 
-import dev.inlay.annotation.InternalApi;
 import java.time.Duration;
 import java.util.List;
 import java.util.stream.Stream;
@@ -14,7 +13,6 @@ import java.util.stream.Stream;
  * <p>A process gets each port once, and none of those that systems use for outgoing connections. Processes that run at the same time
  * get different ports.
  */
-@InternalApi
 public final class FreePorts {
 
     private static final Duration LIMIT = Duration.ofMinutes(1);

@@ -1,6 +1,5 @@
 package dev.inlay.testkit.process;
 
-import dev.inlay.annotation.InternalApi;
 import java.io.Closeable;
 import java.io.IOException;
 import java.io.InputStream;
@@ -14,7 +13,6 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.UnaryOperator;
 
 /** Stands between a client and a server on the loopback interface, to break or hold up their connection. */
-@InternalApi
 public final class TcpProxy implements Closeable {
 
     private final ServerSocket listener;

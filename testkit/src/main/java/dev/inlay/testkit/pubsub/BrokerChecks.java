@@ -1,7 +1,7 @@
 package dev.inlay.testkit.pubsub;
 
 import dev.inlay.pubsub.BrokerMessage;
-import dev.inlay.testkit.component.Calls;
+import dev.inlay.testkit.internal.component.Calls;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import org.awaitility.Awaitility;

@@ -1,11 +1,11 @@
 package dev.inlay.testkit.pubsub;
 
 import static dev.inlay.internal.pubsub.Subscription.DEAD_LETTER_GROUP;
-import static dev.inlay.testkit.component.Calls.await;
-import static dev.inlay.testkit.component.Calls.result;
+import static dev.inlay.testkit.internal.component.Calls.await;
+import static dev.inlay.testkit.internal.component.Calls.result;
+import static dev.inlay.testkit.internal.pubsub.RejectingApplication.PUBSUB;
 import static dev.inlay.testkit.pubsub.BrokerChecks.eventually;
 import static dev.inlay.testkit.pubsub.BrokerChecks.text;
-import static dev.inlay.testkit.pubsub.RejectingApplication.PUBSUB;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
@@ -13,6 +13,7 @@ import dev.inlay.internal.deadletter.OwnDeadLetters;
 import dev.inlay.internal.pubsub.RawTopicClient;
 import dev.inlay.pubsub.BrokerMessage;
 import dev.inlay.pubsub.MessageBroker;
+import dev.inlay.testkit.internal.pubsub.RejectingApplication;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Map;

@@ -1,6 +1,6 @@
 package dev.inlay.testkit.pubsub;
 
-import static dev.inlay.testkit.component.Calls.await;
+import static dev.inlay.testkit.internal.component.Calls.await;
 import static dev.inlay.testkit.pubsub.BrokerChecks.eventually;
 import static dev.inlay.testkit.pubsub.BrokerChecks.text;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -12,10 +12,10 @@ import dev.inlay.pubsub.BrokerMessage;
 import dev.inlay.pubsub.CloudEvent;
 import dev.inlay.pubsub.MessageBroker;
 import dev.inlay.pubsub.SubscribeRequest;
-import dev.inlay.testkit.component.Calls;
 import dev.inlay.testkit.component.ComponentRules;
 import dev.inlay.testkit.component.Failover;
-import dev.inlay.testkit.component.FailoverCheck;
+import dev.inlay.testkit.internal.component.Calls;
+import dev.inlay.testkit.internal.component.FailoverCheck;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.HashMap;

@@ -1,8 +1,7 @@
 package dev.inlay.testkit.pubsub;
 
-import dev.inlay.internal.boot.ManagedRuntime;
-import static dev.inlay.testkit.component.Calls.await;
-import static dev.inlay.testkit.pubsub.RejectingApplication.PUBSUB;
+import static dev.inlay.testkit.internal.component.Calls.await;
+import static dev.inlay.testkit.internal.pubsub.RejectingApplication.PUBSUB;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.inlay.RuntimeOptions;
@@ -10,6 +9,7 @@ import dev.inlay.component.ComponentManifest;
 import dev.inlay.component.ResourceSource;
 import dev.inlay.internal.app.AppChannel;
 import dev.inlay.internal.app.AppHealth;
+import dev.inlay.internal.boot.ManagedRuntime;
 import dev.inlay.internal.boot.RuntimeBuilder;
 import dev.inlay.internal.deadletter.OwnDeadLetters;
 import dev.inlay.message.InvokeRequest;
@@ -19,6 +19,7 @@ import dev.inlay.message.MessageHeaders;
 import dev.inlay.pubsub.BrokerMessage;
 import dev.inlay.pubsub.MessageBroker;
 import dev.inlay.pubsub.SubscribeRequest;
+import dev.inlay.testkit.internal.pubsub.RejectingApplication;
 import java.util.List;
 import java.util.Map;
 import java.util.Queue;

@@ -1,16 +1,16 @@
 package dev.inlay.testkit.secret;
 
-import static dev.inlay.testkit.component.Calls.await;
-import static dev.inlay.testkit.component.Calls.failureOf;
-import static dev.inlay.testkit.component.Calls.result;
+import static dev.inlay.testkit.internal.component.Calls.await;
+import static dev.inlay.testkit.internal.component.Calls.failureOf;
+import static dev.inlay.testkit.internal.component.Calls.result;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import dev.inlay.component.Component;
 import dev.inlay.component.PermanentFailure;
 import dev.inlay.secret.SecretStore;
-import dev.inlay.testkit.component.Calls;
 import dev.inlay.testkit.component.ComponentRules;
+import dev.inlay.testkit.internal.component.Calls;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Objects;

@@ -15,7 +15,7 @@ import dev.inlay.state.StoreGet;
 import dev.inlay.state.StoreOperation;
 import dev.inlay.state.StoredValue;
 import dev.inlay.state.UnexpectedValueException;
-import dev.inlay.testkit.component.Calls;
+import dev.inlay.testkit.internal.component.Calls;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;

@@ -4,7 +4,7 @@ import static dev.inlay.testkit.state.StoreUnderTest.json;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.inlay.state.StateFeature;
-import dev.inlay.testkit.component.Calls;
+import dev.inlay.testkit.internal.component.Calls;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 

@@ -14,7 +14,7 @@ import dev.inlay.state.StateStoreException;
 import dev.inlay.state.StateValue;
 import dev.inlay.state.StoreDelete;
 import dev.inlay.state.StoreOperation;
-import dev.inlay.testkit.component.Calls;
+import dev.inlay.testkit.internal.component.Calls;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;

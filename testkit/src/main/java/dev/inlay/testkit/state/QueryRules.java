@@ -17,7 +17,7 @@ import dev.inlay.state.StateQuery.Sort;
 import dev.inlay.state.StateQueryResult;
 import dev.inlay.state.StoreGetResult;
 import dev.inlay.state.StoreSet;
-import dev.inlay.testkit.component.Calls;
+import dev.inlay.testkit.internal.component.Calls;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collections;

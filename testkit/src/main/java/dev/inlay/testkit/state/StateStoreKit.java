@@ -2,9 +2,9 @@ package dev.inlay.testkit.state;
 
 import dev.inlay.component.Component;
 import dev.inlay.state.StateStore;
-import dev.inlay.testkit.component.Calls;
 import dev.inlay.testkit.component.ComponentRules;
 import dev.inlay.testkit.component.Failover;
+import dev.inlay.testkit.internal.component.Calls;
 import java.time.Duration;
 import java.util.Map;
 import java.util.Objects;

@@ -12,7 +12,7 @@ import dev.inlay.state.StateFeature;
 import dev.inlay.state.StoreDelete;
 import dev.inlay.state.StoreGet;
 import dev.inlay.state.StoreOperation;
-import dev.inlay.testkit.component.Calls;
+import dev.inlay.testkit.internal.component.Calls;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 

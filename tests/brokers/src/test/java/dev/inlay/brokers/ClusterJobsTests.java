@@ -1,6 +1,5 @@
 package dev.inlay.brokers;
 
-import dev.inlay.internal.boot.ManagedRuntime;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -10,9 +9,10 @@ import dev.inlay.component.AppIdentity;
 import dev.inlay.component.ComponentFactory;
 import dev.inlay.component.ComponentManifest;
 import dev.inlay.component.ResourceSource;
-import dev.inlay.component.postgres.PostgresClusterStoreFactory;
+import dev.inlay.component.postgres.internal.PostgresClusterStoreFactory;
 import dev.inlay.internal.actor.RawActorClient;
 import dev.inlay.internal.app.AppHealth;
+import dev.inlay.internal.boot.ManagedRuntime;
 import dev.inlay.internal.boot.RuntimeBuilder;
 import dev.inlay.internal.cluster.ClusterSettings;
 import dev.inlay.internal.job.client.DeclaredJobs;
@@ -30,7 +30,7 @@ import dev.inlay.job.JobOptions;
 import dev.inlay.message.InvokeResponse;
 import dev.inlay.message.MessageBody;
 import dev.inlay.message.MessageHeaders;
-import dev.inlay.testkit.controlplane.FakeScheduler;
+import dev.inlay.testkit.internal.controlplane.FakeScheduler;
 import dev.inlay.testkit.process.TcpProxy;
 import dev.inlay.time.TimeSource;
 import java.io.IOException;

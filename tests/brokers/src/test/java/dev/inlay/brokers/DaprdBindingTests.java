@@ -1,7 +1,7 @@
 package dev.inlay.brokers;
 
 import static dev.inlay.brokers.RabbitFixture.eventually;
-import static dev.inlay.testkit.component.Calls.await;
+import static dev.inlay.testkit.internal.component.Calls.await;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -9,8 +9,8 @@ import dev.inlay.binding.BindingRequest;
 import dev.inlay.binding.InputBinding;
 import dev.inlay.binding.OutputBinding;
 import dev.inlay.testkit.component.TestManifest;
-import dev.inlay.testkit.daprd.Daprd;
-import dev.inlay.testkit.kafka.KafkaServer;
+import dev.inlay.testkit.internal.daprd.Daprd;
+import dev.inlay.testkit.internal.kafka.KafkaServer;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -5,8 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import com.sun.net.httpserver.HttpServer;
-import dev.inlay.testkit.component.Calls;
-import dev.inlay.testkit.daprd.Daprd;
+import dev.inlay.testkit.internal.component.Calls;
+import dev.inlay.testkit.internal.daprd.Daprd;
 import dev.inlay.testkit.redis.EmbeddedRedis;
 import java.io.IOException;
 import java.net.InetSocketAddress;

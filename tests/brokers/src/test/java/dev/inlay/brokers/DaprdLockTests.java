@@ -1,15 +1,15 @@
 package dev.inlay.brokers;
 
 import static dev.inlay.brokers.DaprdAndInlay.json;
-import static dev.inlay.testkit.component.Calls.await;
-import static dev.inlay.testkit.component.Calls.result;
+import static dev.inlay.testkit.internal.component.Calls.await;
+import static dev.inlay.testkit.internal.component.Calls.result;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.inlay.internal.lock.RawLockClient;
 import dev.inlay.lock.HeldLock;
 import dev.inlay.lock.LockClient;
 import dev.inlay.lock.UnlockStatus;
-import dev.inlay.testkit.component.Calls;
+import dev.inlay.testkit.internal.component.Calls;
 import dev.inlay.testkit.redis.EmbeddedRedis;
 import java.io.IOException;
 import java.nio.file.Path;

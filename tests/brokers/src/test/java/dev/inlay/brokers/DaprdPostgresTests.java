@@ -1,7 +1,7 @@
 package dev.inlay.brokers;
 
 import static dev.inlay.brokers.DaprdAndInlay.json;
-import static dev.inlay.testkit.component.Calls.await;
+import static dev.inlay.testkit.internal.component.Calls.await;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -18,7 +18,7 @@ import dev.inlay.state.StateEntry;
 import dev.inlay.state.StateOperation;
 import dev.inlay.state.StateOptions;
 import dev.inlay.state.StateQuery;
-import dev.inlay.testkit.component.Calls;
+import dev.inlay.testkit.internal.component.Calls;
 import io.dapr.v1.CommonProtos.StateItem;
 import io.dapr.v1.DaprGrpc;
 import io.dapr.v1.DaprStateProtos.GetStateRequest;

@@ -11,7 +11,7 @@ import dev.inlay.pubsub.PublishClient;
 import dev.inlay.pubsub.Topic;
 import dev.inlay.spring.InlayDataSource;
 import dev.inlay.state.StateClient;
-import dev.inlay.testkit.component.Calls;
+import dev.inlay.testkit.internal.component.Calls;
 import dev.inlay.testkit.process.FreePorts;
 import java.nio.file.Path;
 import java.sql.Connection;

@@ -2,7 +2,7 @@ package dev.inlay.brokers;
 
 import dev.inlay.pubsub.MessageBroker;
 import dev.inlay.testkit.component.TestManifest;
-import dev.inlay.testkit.kafka.KafkaServer;
+import dev.inlay.testkit.internal.kafka.KafkaServer;
 import dev.inlay.testkit.pubsub.MessageBrokerKit;
 import org.junit.jupiter.api.extension.ExtendWith;
 

@@ -1,16 +1,16 @@
 package dev.inlay.brokers;
 
 import static dev.inlay.internal.pubsub.Subscription.DEAD_LETTER_GROUP;
-import static dev.inlay.testkit.component.Calls.await;
+import static dev.inlay.testkit.internal.component.Calls.await;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.inlay.pubsub.BrokerMessage;
 import dev.inlay.pubsub.MessageBroker;
 import dev.inlay.pubsub.SubscribeRequest;
-import dev.inlay.testkit.component.Calls;
 import dev.inlay.testkit.component.TestManifest;
-import dev.inlay.testkit.kafka.KafkaServer;
+import dev.inlay.testkit.internal.component.Calls;
+import dev.inlay.testkit.internal.kafka.KafkaServer;
 import dev.inlay.time.TimeSource;
 import java.io.IOException;
 import java.nio.file.Path;

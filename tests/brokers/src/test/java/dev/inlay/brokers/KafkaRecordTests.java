@@ -1,23 +1,23 @@
 package dev.inlay.brokers;
 
-import dev.inlay.internal.boot.RuntimeBuilder;
-import dev.inlay.internal.boot.ManagedRuntime;
-import static dev.inlay.testkit.component.Calls.await;
-import static dev.inlay.testkit.component.Calls.result;
+import static dev.inlay.testkit.internal.component.Calls.await;
+import static dev.inlay.testkit.internal.component.Calls.result;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.inlay.RuntimeOptions;
 import dev.inlay.internal.app.AppHealth;
+import dev.inlay.internal.boot.ManagedRuntime;
+import dev.inlay.internal.boot.RuntimeBuilder;
 import dev.inlay.message.InvokeResponse;
 import dev.inlay.message.MessageBody;
 import dev.inlay.message.MessageHeaders;
 import dev.inlay.pubsub.BrokerMessage;
 import dev.inlay.pubsub.MessageBroker;
 import dev.inlay.pubsub.SubscribeRequest;
-import dev.inlay.testkit.component.Calls;
 import dev.inlay.testkit.component.TestManifest;
-import dev.inlay.testkit.kafka.KafkaServer;
+import dev.inlay.testkit.internal.component.Calls;
+import dev.inlay.testkit.internal.kafka.KafkaServer;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -1,14 +1,14 @@
 package dev.inlay.brokers;
 
-import static dev.inlay.testkit.component.Calls.await;
-import static dev.inlay.testkit.component.Calls.result;
+import static dev.inlay.testkit.internal.component.Calls.await;
+import static dev.inlay.testkit.internal.component.Calls.result;
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.inlay.pubsub.BrokerMessage;
 import dev.inlay.pubsub.MessageBroker;
 import dev.inlay.testkit.component.TestManifest;
-import dev.inlay.testkit.kafka.KafkaServer;
+import dev.inlay.testkit.internal.kafka.KafkaServer;
 import dev.inlay.testkit.process.FreePorts;
 import dev.inlay.testkit.process.TcpProxy;
 import java.nio.file.Path;

@@ -2,7 +2,7 @@ package dev.inlay.brokers;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.inlay.testkit.kafka.KafkaServer;
+import dev.inlay.testkit.internal.kafka.KafkaServer;
 import java.nio.file.Path;
 import java.util.Map;
 import java.util.Set;

@@ -10,7 +10,7 @@ import dev.inlay.actor.ActorState;
 import dev.inlay.pubsub.Topic;
 import dev.inlay.state.StateClient;
 import dev.inlay.state.StateOperation;
-import dev.inlay.testkit.component.Calls;
+import dev.inlay.testkit.internal.component.Calls;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.Socket;

@@ -3,7 +3,7 @@ package dev.inlay.brokers;
 import dev.inlay.pubsub.MessageBroker;
 import dev.inlay.testkit.component.Failover;
 import dev.inlay.testkit.component.TestManifest;
-import dev.inlay.testkit.postgres.PostgresPair;
+import dev.inlay.testkit.internal.postgres.PostgresPair;
 import dev.inlay.testkit.pubsub.MessageBrokerKit;
 import java.io.IOException;
 import java.nio.file.Path;

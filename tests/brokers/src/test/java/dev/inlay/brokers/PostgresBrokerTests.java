@@ -1,7 +1,7 @@
 package dev.inlay.brokers;
 
-import static dev.inlay.testkit.component.Calls.await;
-import static dev.inlay.testkit.component.Calls.failureOf;
+import static dev.inlay.testkit.internal.component.Calls.await;
+import static dev.inlay.testkit.internal.component.Calls.failureOf;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.inlay.internal.delivery.HandBackException;
@@ -9,8 +9,8 @@ import dev.inlay.pubsub.BrokerMessage;
 import dev.inlay.pubsub.MessageBroker;
 import dev.inlay.pubsub.MessageBroker.MessageHandler;
 import dev.inlay.pubsub.SubscribeRequest;
-import dev.inlay.testkit.component.Calls;
 import dev.inlay.testkit.component.TestManifest;
+import dev.inlay.testkit.internal.component.Calls;
 import dev.inlay.testkit.process.TcpProxy;
 import dev.inlay.time.TimeSource;
 import java.io.IOException;

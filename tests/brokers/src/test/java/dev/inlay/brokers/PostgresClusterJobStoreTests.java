@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import dev.inlay.component.AppIdentity;
-import dev.inlay.component.postgres.PostgresClusterStoreFactory;
+import dev.inlay.component.postgres.internal.PostgresClusterStoreFactory;
 import dev.inlay.internal.app.JobMessages;
 import dev.inlay.internal.cluster.ClusterStore;
 import dev.inlay.internal.job.model.Trigger;
@@ -21,7 +21,7 @@ import dev.inlay.testkit.component.TestManifest;
 import dev.inlay.testkit.internal.job.FailedTriggerRules;
 import dev.inlay.testkit.internal.job.JobMethodContract;
 import dev.inlay.testkit.internal.job.TestJobs;
-import dev.inlay.testkit.postgres.PgBouncer;
+import dev.inlay.testkit.internal.postgres.PgBouncer;
 import dev.inlay.time.TimeSource;
 import java.io.IOException;
 import java.io.InputStream;

@@ -1,17 +1,17 @@
 package dev.inlay.brokers;
 
-import static dev.inlay.testkit.component.Calls.await;
-import static dev.inlay.testkit.component.Calls.result;
+import static dev.inlay.testkit.internal.component.Calls.await;
+import static dev.inlay.testkit.internal.component.Calls.result;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.inlay.component.postgres.PostgresClusterStoreFactory;
+import dev.inlay.component.postgres.internal.PostgresClusterStoreFactory;
 import dev.inlay.internal.cluster.ClusterStore;
 import dev.inlay.internal.cluster.mailbox.MailboxStore;
 import dev.inlay.internal.cluster.mailbox.MailboxStore.Key;
 import dev.inlay.internal.cluster.mailbox.MailboxStore.Row;
 import dev.inlay.testkit.cluster.internal.SqlClusterStoreKit;
 import dev.inlay.testkit.component.TestManifest;
-import dev.inlay.testkit.postgres.PgBouncer;
+import dev.inlay.testkit.internal.postgres.PgBouncer;
 import dev.inlay.time.TimeSource;
 import java.io.IOException;
 import java.nio.file.Path;

@@ -1,8 +1,8 @@
 package dev.inlay.brokers;
 
-import static dev.inlay.testkit.component.Calls.await;
-import static dev.inlay.testkit.component.Calls.failureOf;
-import static dev.inlay.testkit.component.Calls.result;
+import static dev.inlay.testkit.internal.component.Calls.await;
+import static dev.inlay.testkit.internal.component.Calls.failureOf;
+import static dev.inlay.testkit.internal.component.Calls.result;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -11,8 +11,8 @@ import dev.inlay.configuration.ConfigurationItem;
 import dev.inlay.configuration.ConfigurationStore;
 import dev.inlay.testkit.component.TestManifest;
 import dev.inlay.testkit.configuration.ConfigurationStoreKit;
-import dev.inlay.testkit.postgres.PgBouncer;
-import dev.inlay.testkit.postgres.PostgresPair;
+import dev.inlay.testkit.internal.postgres.PgBouncer;
+import dev.inlay.testkit.internal.postgres.PostgresPair;
 import dev.inlay.testkit.process.FreePorts;
 import java.io.IOException;
 import java.nio.file.Files;

@@ -1,10 +1,10 @@
 package dev.inlay.brokers;
 
-import static dev.inlay.testkit.component.Calls.await;
-import static dev.inlay.testkit.component.Calls.failureOf;
+import static dev.inlay.testkit.internal.component.Calls.await;
+import static dev.inlay.testkit.internal.component.Calls.failureOf;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.inlay.component.postgres.PostgresClusterStoreFactory;
+import dev.inlay.component.postgres.internal.PostgresClusterStoreFactory;
 import dev.inlay.internal.cluster.ClusterStore;
 import dev.inlay.internal.cluster.mailbox.MailboxStore;
 import dev.inlay.internal.sql.PostgresProbes;
@@ -12,10 +12,10 @@ import dev.inlay.pubsub.BrokerMessage;
 import dev.inlay.pubsub.MessageBroker;
 import dev.inlay.pubsub.MessageBroker.MessageHandler;
 import dev.inlay.pubsub.SubscribeRequest;
-import dev.inlay.testkit.component.Calls;
 import dev.inlay.testkit.component.TestManifest;
-import dev.inlay.testkit.postgres.PgBouncer;
-import dev.inlay.testkit.postgres.PostgresPair;
+import dev.inlay.testkit.internal.component.Calls;
+import dev.inlay.testkit.internal.postgres.PgBouncer;
+import dev.inlay.testkit.internal.postgres.PostgresPair;
 import dev.inlay.testkit.process.TcpProxy;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;

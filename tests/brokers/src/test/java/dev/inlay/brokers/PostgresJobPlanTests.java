@@ -4,7 +4,7 @@ import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import dev.inlay.component.postgres.PostgresClusterStoreFactory;
+import dev.inlay.component.postgres.internal.PostgresClusterStoreFactory;
 import dev.inlay.internal.cluster.ClusterStore;
 import dev.inlay.internal.job.model.Trigger;
 import dev.inlay.internal.job.store.JobStore;

@@ -1,16 +1,16 @@
 package dev.inlay.brokers;
 
-import static dev.inlay.testkit.component.Calls.await;
-import static dev.inlay.testkit.component.Calls.failureOf;
-import static dev.inlay.testkit.component.Calls.result;
+import static dev.inlay.testkit.internal.component.Calls.await;
+import static dev.inlay.testkit.internal.component.Calls.failureOf;
+import static dev.inlay.testkit.internal.component.Calls.result;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.inlay.lock.LockStore;
 import dev.inlay.lock.UnlockStatus;
-import dev.inlay.testkit.component.Calls;
 import dev.inlay.testkit.component.TestManifest;
+import dev.inlay.testkit.internal.component.Calls;
+import dev.inlay.testkit.internal.postgres.PgBouncer;
 import dev.inlay.testkit.lock.LockStoreKit;
-import dev.inlay.testkit.postgres.PgBouncer;
 import dev.inlay.time.TimeSource;
 import java.io.IOException;
 import java.nio.file.Path;

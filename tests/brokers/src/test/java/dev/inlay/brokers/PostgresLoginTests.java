@@ -1,7 +1,7 @@
 package dev.inlay.brokers;
 
-import static dev.inlay.testkit.component.Calls.await;
-import static dev.inlay.testkit.component.Calls.failureOf;
+import static dev.inlay.testkit.internal.component.Calls.await;
+import static dev.inlay.testkit.internal.component.Calls.failureOf;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.inlay.codec.JsonCodec;
@@ -11,7 +11,7 @@ import dev.inlay.component.ResourceSource;
 import dev.inlay.internal.component.ComponentRegistry;
 import dev.inlay.internal.component.LoginRefusedException;
 import dev.inlay.state.StateStore;
-import dev.inlay.testkit.component.Calls;
+import dev.inlay.testkit.internal.component.Calls;
 import dev.inlay.testkit.process.TcpProxy;
 import dev.inlay.time.TimeSource;
 import java.io.IOException;

@@ -1,6 +1,6 @@
 package dev.inlay.brokers;
 
-import dev.inlay.testkit.postgres.PostgresPair;
+import dev.inlay.testkit.internal.postgres.PostgresPair;
 import dev.inlay.testkit.process.FreePorts;
 import io.zonky.test.db.postgres.embedded.EmbeddedPostgres;
 import java.io.IOException;

@@ -1,7 +1,7 @@
 package dev.inlay.brokers;
 
 import dev.inlay.component.ComponentContext;
-import dev.inlay.component.postgres.PostgresStateStoreFactory;
+import dev.inlay.component.postgres.internal.PostgresStateStoreFactory;
 import dev.inlay.state.StateStore;
 import dev.inlay.testkit.component.TestManifest;
 import java.util.Map;

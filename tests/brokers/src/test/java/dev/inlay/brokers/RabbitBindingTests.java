@@ -1,7 +1,7 @@
 package dev.inlay.brokers;
 
 import static dev.inlay.brokers.RabbitFixture.eventually;
-import static dev.inlay.testkit.component.Calls.await;
+import static dev.inlay.testkit.internal.component.Calls.await;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -17,8 +17,8 @@ import dev.inlay.binding.OutputBinding;
 import dev.inlay.testkit.binding.InputBindingKit;
 import dev.inlay.testkit.binding.OutputBindingKit;
 import dev.inlay.testkit.binding.Restart;
-import dev.inlay.testkit.component.Calls;
 import dev.inlay.testkit.component.TestManifest;
+import dev.inlay.testkit.internal.component.Calls;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;

@@ -1,9 +1,7 @@
 package dev.inlay.brokers;
 
-import dev.inlay.internal.boot.RuntimeBuilder;
-import dev.inlay.internal.boot.ManagedRuntime;
-import static dev.inlay.testkit.component.Calls.await;
-import static dev.inlay.testkit.component.Calls.failureOf;
+import static dev.inlay.testkit.internal.component.Calls.await;
+import static dev.inlay.testkit.internal.component.Calls.failureOf;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.rabbitmq.client.AMQP.BasicProperties;
@@ -11,6 +9,8 @@ import com.rabbitmq.client.Channel;
 import com.rabbitmq.client.Connection;
 import dev.inlay.RuntimeOptions;
 import dev.inlay.internal.app.AppHealth;
+import dev.inlay.internal.boot.ManagedRuntime;
+import dev.inlay.internal.boot.RuntimeBuilder;
 import dev.inlay.internal.pubsub.RawTopicClient;
 import dev.inlay.internal.pubsub.Subscription;
 import dev.inlay.internal.pubsub.TopicRegistry;
@@ -24,7 +24,7 @@ import dev.inlay.pubsub.MessageBroker;
 import dev.inlay.pubsub.PublishClient;
 import dev.inlay.pubsub.PublishOptions;
 import dev.inlay.pubsub.SubscribeRequest;
-import dev.inlay.testkit.component.Calls;
+import dev.inlay.testkit.internal.component.Calls;
 import java.lang.reflect.Type;
 import java.nio.file.Files;
 import java.nio.file.Path;

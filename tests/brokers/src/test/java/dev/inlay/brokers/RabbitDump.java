@@ -5,7 +5,7 @@ import com.rabbitmq.client.Channel;
 import com.rabbitmq.client.Connection;
 import dev.inlay.codec.JsonCodec;
 import dev.inlay.formats.Fixture;
-import dev.inlay.testkit.component.Calls;
+import dev.inlay.testkit.internal.component.Calls;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Map;

@@ -1,13 +1,13 @@
 package dev.inlay.brokers;
 
-import static dev.inlay.testkit.component.Calls.await;
+import static dev.inlay.testkit.internal.component.Calls.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.inlay.internal.delivery.HandBackException;
 import dev.inlay.pubsub.BrokerMessage;
 import dev.inlay.pubsub.MessageBroker;
 import dev.inlay.pubsub.SubscribeRequest;
-import dev.inlay.testkit.component.Calls;
+import dev.inlay.testkit.internal.component.Calls;
 import java.lang.ref.WeakReference;
 import java.util.List;
 import java.util.Map;

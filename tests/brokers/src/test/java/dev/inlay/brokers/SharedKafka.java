@@ -1,6 +1,6 @@
 package dev.inlay.brokers;
 
-import dev.inlay.testkit.kafka.KafkaServer;
+import dev.inlay.testkit.internal.kafka.KafkaServer;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;

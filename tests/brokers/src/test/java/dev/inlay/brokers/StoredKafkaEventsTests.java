@@ -4,7 +4,7 @@ import dev.inlay.codec.JsonCodec;
 import dev.inlay.formats.Fixture;
 import dev.inlay.formats.StoredEventsKit;
 import dev.inlay.testkit.component.TestManifest;
-import dev.inlay.testkit.kafka.KafkaServer;
+import dev.inlay.testkit.internal.kafka.KafkaServer;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.List;

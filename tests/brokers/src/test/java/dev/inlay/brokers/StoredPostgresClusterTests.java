@@ -1,7 +1,7 @@
 package dev.inlay.brokers;
 
 import dev.inlay.component.ComponentFactory;
-import dev.inlay.component.postgres.PostgresClusterStoreFactory;
+import dev.inlay.component.postgres.internal.PostgresClusterStoreFactory;
 import dev.inlay.formats.ReleasedClusterTasksKit;
 import dev.inlay.formats.StoredClusterKit;
 import dev.inlay.formats.StoredClusterTasksKit;

@@ -9,7 +9,7 @@ import dev.inlay.state.StateValue;
 import dev.inlay.state.StoreGet;
 import dev.inlay.state.StoreSet;
 import dev.inlay.state.StoredValue;
-import dev.inlay.testkit.component.Calls;
+import dev.inlay.testkit.internal.component.Calls;
 import dev.inlay.testkit.internal.workflow.StoredWorkflowIndex;
 import java.io.IOException;
 import java.sql.SQLException;

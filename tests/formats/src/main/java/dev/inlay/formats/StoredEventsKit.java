@@ -1,6 +1,6 @@
 package dev.inlay.formats;
 
-import static dev.inlay.testkit.pubsub.RejectingApplication.PUBSUB;
+import static dev.inlay.testkit.internal.pubsub.RejectingApplication.PUBSUB;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -12,7 +12,7 @@ import dev.inlay.pubsub.CloudEvent;
 import dev.inlay.pubsub.MessageBroker;
 import dev.inlay.pubsub.SubscribeRequest;
 import dev.inlay.testkit.component.TestManifest;
-import dev.inlay.testkit.pubsub.RejectingApplication;
+import dev.inlay.testkit.internal.pubsub.RejectingApplication;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.time.Instant;

@@ -1,6 +1,5 @@
 package dev.inlay.formats;
 
-import dev.inlay.internal.boot.ManagedRuntime;
 import static dev.inlay.formats.LoadedStore.LIMIT;
 import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -11,6 +10,7 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 import com.google.protobuf.StringValue;
 import dev.inlay.RuntimeOptions;
 import dev.inlay.internal.app.AppHealth;
+import dev.inlay.internal.boot.ManagedRuntime;
 import dev.inlay.internal.boot.RuntimeBuilder;
 import dev.inlay.internal.network.grpc.ReactiveCalls;
 import dev.inlay.internal.peer.ServiceAddresses;
@@ -23,8 +23,8 @@ import dev.inlay.protocol.internal.workflow.RaiseEventRequest;
 import dev.inlay.protocol.internal.workflow.RerunWorkflowFromEventRequest;
 import dev.inlay.protocol.internal.workflow.TaskHubSidecarServiceGrpc;
 import dev.inlay.protocol.internal.workflow.WorkflowState;
-import dev.inlay.testkit.daprd.ControlPlaneProgram;
-import dev.inlay.testkit.daprd.Daprd;
+import dev.inlay.testkit.internal.daprd.ControlPlaneProgram;
+import dev.inlay.testkit.internal.daprd.Daprd;
 import dev.inlay.testkit.process.FreePorts;
 import io.grpc.Grpc;
 import io.grpc.InsecureChannelCredentials;

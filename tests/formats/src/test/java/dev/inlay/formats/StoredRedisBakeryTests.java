@@ -1,6 +1,6 @@
 package dev.inlay.formats;
 
-import dev.inlay.component.redis.RedisClusterStoreFactory;
+import dev.inlay.component.redis.internal.RedisClusterStoreFactory;
 import dev.inlay.formats.bakery.StoredBakeryKit;
 import dev.inlay.testkit.redis.EmbeddedRedis;
 import java.io.IOException;

@@ -1,7 +1,7 @@
 package dev.inlay.formats;
 
 import dev.inlay.component.ComponentFactory;
-import dev.inlay.component.redis.RedisClusterStoreFactory;
+import dev.inlay.component.redis.internal.RedisClusterStoreFactory;
 import dev.inlay.testkit.redis.EmbeddedRedis;
 import java.io.IOException;
 import java.time.Instant;

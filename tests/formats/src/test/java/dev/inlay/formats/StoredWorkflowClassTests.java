@@ -1,12 +1,12 @@
 package dev.inlay.formats;
 
-import dev.inlay.internal.boot.ManagedRuntime;
 import static dev.inlay.formats.LoadedStore.LIMIT;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.inlay.internal.app.AppHealth;
-import dev.inlay.internal.time.DetachedThreads;
+import dev.inlay.internal.boot.ManagedRuntime;
+import dev.inlay.internal.support.DetachedThreads;
 import dev.inlay.internal.workflow.LazyWorkflows;
 import dev.inlay.internal.workflow.typed.BeanWorkflows;
 import dev.inlay.internal.workflow.typed.activity.ActivityBean;

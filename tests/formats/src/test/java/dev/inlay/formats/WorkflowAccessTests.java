@@ -1,6 +1,5 @@
 package dev.inlay.formats;
 
-import dev.inlay.internal.boot.ManagedRuntime;
 import static dev.inlay.formats.LoadedStore.LIMIT;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -9,9 +8,10 @@ import static org.awaitility.Awaitility.await;
 import dev.inlay.RuntimeOptions;
 import dev.inlay.component.ComponentManifest;
 import dev.inlay.component.ResourceSource;
-import dev.inlay.component.redis.RedisClusterStoreFactory;
-import dev.inlay.component.redis.RedisStateStoreFactory;
+import dev.inlay.component.redis.internal.RedisClusterStoreFactory;
+import dev.inlay.component.redis.internal.RedisStateStoreFactory;
 import dev.inlay.internal.app.AppHealth;
+import dev.inlay.internal.boot.ManagedRuntime;
 import dev.inlay.internal.boot.RuntimeBuilder;
 import dev.inlay.internal.cluster.ClusterSettings;
 import dev.inlay.internal.component.reload.ReloadListener;

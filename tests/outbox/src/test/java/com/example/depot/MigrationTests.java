@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatException;
 import static org.awaitility.Awaitility.await;
 
-import dev.inlay.component.postgres.MigrationScript;
+import dev.inlay.component.postgres.internal.MigrationScript;
 import dev.inlay.spring.internal.workflow.OutboxFormats;
 import dev.inlay.state.StateClient;
 import dev.inlay.workflow.BlockingWorkflowClient;

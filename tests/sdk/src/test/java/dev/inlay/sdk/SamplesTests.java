@@ -3,7 +3,7 @@ package dev.inlay.sdk;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import dev.inlay.testkit.daprd.Daprd;
+import dev.inlay.testkit.internal.daprd.Daprd;
 import dev.inlay.testkit.process.FreePorts;
 import java.io.IOException;
 import java.net.http.HttpResponse;

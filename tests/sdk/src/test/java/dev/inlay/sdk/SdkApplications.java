@@ -2,7 +2,7 @@ package dev.inlay.sdk;
 
 import static org.awaitility.Awaitility.await;
 
-import dev.inlay.testkit.daprd.Daprd;
+import dev.inlay.testkit.internal.daprd.Daprd;
 import dev.inlay.testkit.process.FreePorts;
 import io.lettuce.core.api.sync.RedisCommands;
 import java.io.IOException;

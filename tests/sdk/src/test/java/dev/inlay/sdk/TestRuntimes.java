@@ -1,7 +1,7 @@
 package dev.inlay.sdk;
 
-import dev.inlay.testkit.daprd.ControlPlaneProgram;
-import dev.inlay.testkit.daprd.Daprd;
+import dev.inlay.testkit.internal.daprd.ControlPlaneProgram;
+import dev.inlay.testkit.internal.daprd.Daprd;
 import dev.inlay.testkit.process.FreePorts;
 import dev.inlay.testkit.redis.EmbeddedRedis;
 import java.io.IOException;

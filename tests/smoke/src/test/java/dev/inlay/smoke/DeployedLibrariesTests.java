@@ -96,6 +96,7 @@ class DeployedLibrariesTests {
                         "inlay-bom",
                         "inlay-protocol",
                         "inlay-runtime",
+"inlay-api",
 "inlay-network",
 "inlay-component-http",
 "inlay-testkit",

@@ -23,7 +23,7 @@ import dev.inlay.spring.apps.ReadinessLog;
 import dev.inlay.spring.apps.SpanLog;
 import dev.inlay.spring.apps.TestApplications;
 import dev.inlay.spring.invoke.InvokeExchangeClients;
-import dev.inlay.testkit.redis.TestCertificate;
+import dev.inlay.testkit.internal.redis.TestCertificate;
 import io.grpc.ManagedChannel;
 import io.grpc.netty.NettyChannelBuilder;
 import io.micrometer.core.instrument.Meter;

@@ -1,8 +1,8 @@
 package dev.inlay.wire;
 
-import dev.inlay.testkit.wire.HttpWireKit;
-import dev.inlay.testkit.wire.WireSetup;
-import dev.inlay.testkit.wire.WireTarget;
+import dev.inlay.testkit.internal.wire.HttpWireKit;
+import dev.inlay.testkit.internal.wire.WireSetup;
+import dev.inlay.testkit.internal.wire.WireTarget;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

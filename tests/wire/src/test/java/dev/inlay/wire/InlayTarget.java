@@ -1,12 +1,12 @@
 package dev.inlay.wire;
 
-import dev.inlay.internal.boot.ManagedRuntime;
 import dev.inlay.RuntimeOptions;
 import dev.inlay.component.AppIdentity;
 import dev.inlay.component.ComponentManifest;
 import dev.inlay.component.ResourceSource;
 import dev.inlay.internal.app.AppChannel;
 import dev.inlay.internal.app.AppHealth;
+import dev.inlay.internal.boot.ManagedRuntime;
 import dev.inlay.internal.boot.RuntimeBuilder;
 import dev.inlay.internal.component.ConfigurationManifest;
 import dev.inlay.internal.component.ResourceLoader;
@@ -17,10 +17,10 @@ import dev.inlay.internal.network.api.http.HttpApiServer;
 import dev.inlay.internal.network.app.HttpAppChannel;
 import dev.inlay.internal.peer.ServiceAddresses;
 import dev.inlay.metadata.RuntimeMetadata;
-import dev.inlay.testkit.wire.EchoApplication;
-import dev.inlay.testkit.wire.ProcessTarget;
-import dev.inlay.testkit.wire.WireSetup;
-import dev.inlay.testkit.wire.WireTarget;
+import dev.inlay.testkit.internal.wire.EchoApplication;
+import dev.inlay.testkit.internal.wire.ProcessTarget;
+import dev.inlay.testkit.internal.wire.WireSetup;
+import dev.inlay.testkit.internal.wire.WireTarget;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.net.URI;

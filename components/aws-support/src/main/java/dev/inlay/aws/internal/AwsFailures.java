@@ -2,7 +2,7 @@ package dev.inlay.aws.internal;
 
 import dev.inlay.error.CommonError;
 import dev.inlay.error.InlayException;
-import dev.inlay.internal.error.ErrorMessages;
+import dev.inlay.internal.support.ErrorMessages;
 import java.io.IOException;
 import java.net.ConnectException;
 import java.net.UnknownHostException;

@@ -7,7 +7,7 @@ import dev.inlay.component.InvalidComponentException;
 import dev.inlay.internal.component.ComponentCode;
 import dev.inlay.internal.concurrent.Limiter;
 import dev.inlay.internal.concurrent.QueueLimit;
-import dev.inlay.internal.error.ErrorMessages;
+import dev.inlay.internal.support.ErrorMessages;
 import dev.inlay.time.TimeSource;
 import java.io.IOException;
 import java.net.ConnectException;

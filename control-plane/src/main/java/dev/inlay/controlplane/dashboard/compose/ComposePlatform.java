@@ -5,7 +5,7 @@ import dev.inlay.controlplane.dashboard.viewer.LocalPlatform;
 import dev.inlay.controlplane.dashboard.viewer.Platform;
 import dev.inlay.controlplane.flag.Role;
 import dev.inlay.controlplane.process.RoleStartException;
-import dev.inlay.process.flag.ParsedFlags;
+import dev.inlay.process.internal.flag.ParsedFlags;
 import dev.inlay.time.TimeSource;
 import java.io.IOException;
 import java.net.InetAddress;

@@ -8,7 +8,7 @@ import dev.inlay.internal.job.model.Trigger;
 import dev.inlay.internal.job.store.JobStore;
 import dev.inlay.internal.job.store.Replica;
 import dev.inlay.internal.job.store.StoreException;
-import dev.inlay.testkit.component.Calls;
+import dev.inlay.testkit.internal.component.Calls;
 import dev.inlay.testkit.internal.job.FailedTriggerRules;
 import dev.inlay.testkit.internal.job.TestJobs;
 import dev.inlay.testkit.process.FreePorts;

@@ -5,7 +5,7 @@ import dev.inlay.conversation.ConversationResponse;
 import dev.inlay.conversation.TokenUsage;
 import dev.inlay.conversation.ToolCall;
 import dev.inlay.internal.conversation.Conversations;
-import dev.inlay.internal.conversation.PlainAnswers;
+import dev.inlay.internal.support.PlainAnswers;
 import dev.inlay.protocol.internal.api.DaprAiProtos;
 import dev.inlay.protocol.internal.api.DaprAiProtos.ConversationRequestAlpha2;
 import dev.inlay.protocol.internal.api.DaprAiProtos.ConversationResponseAlpha2;

@@ -1,7 +1,7 @@
 package dev.inlay.internal.network.app;
 
-import dev.inlay.internal.message.PercentEncoding;
 import dev.inlay.internal.message.StandardHttpHeaders;
+import dev.inlay.internal.support.PercentEncoding;
 import dev.inlay.message.InvokeRequest;
 import dev.inlay.message.MessageHeaders;
 import io.grpc.Metadata;

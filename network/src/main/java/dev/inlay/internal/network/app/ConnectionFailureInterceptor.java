@@ -1,7 +1,7 @@
 package dev.inlay.internal.network.app;
 
 import dev.inlay.app.NoResponseException;
-import dev.inlay.internal.error.ErrorMessages;
+import dev.inlay.internal.support.ErrorMessages;
 import io.grpc.CallOptions;
 import io.grpc.Channel;
 import io.grpc.ClientCall;

@@ -1,7 +1,7 @@
 package dev.inlay.internal.network.app;
 
 import dev.inlay.app.NoResponseException;
-import dev.inlay.internal.error.ErrorMessages;
+import dev.inlay.internal.support.ErrorMessages;
 import dev.inlay.message.InvokeResponse;
 import dev.inlay.message.MessageBody;
 import io.netty.buffer.ByteBuf;

@@ -6,7 +6,7 @@ import dev.inlay.error.InlayException;
 import dev.inlay.error.InvokeError;
 import dev.inlay.internal.app.AppChannel;
 import dev.inlay.internal.app.CallbackPaths;
-import dev.inlay.internal.error.ErrorMessages;
+import dev.inlay.internal.support.ErrorMessages;
 import dev.inlay.message.InvokeRequest;
 import dev.inlay.message.InvokeResponse;
 import dev.inlay.message.MessageBody;

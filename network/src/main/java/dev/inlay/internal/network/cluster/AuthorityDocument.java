@@ -2,9 +2,9 @@ package dev.inlay.internal.network.cluster;
 
 import dev.inlay.codec.JsonCodec;
 import dev.inlay.internal.cluster.Authority;
-import dev.inlay.internal.error.ErrorMessages;
 import dev.inlay.internal.format.NewerFormatException;
 import dev.inlay.internal.identity.Pem;
+import dev.inlay.internal.support.ErrorMessages;
 import java.nio.charset.StandardCharsets;
 import java.security.cert.CertificateEncodingException;
 import java.time.Instant;

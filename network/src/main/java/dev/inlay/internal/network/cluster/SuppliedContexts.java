@@ -2,9 +2,9 @@ package dev.inlay.internal.network.cluster;
 
 import dev.inlay.internal.cluster.Cluster;
 import dev.inlay.internal.cluster.ClusterKeys;
-import dev.inlay.internal.error.ErrorMessages;
 import dev.inlay.internal.network.peer.ContextCredentials;
 import dev.inlay.internal.network.peer.PeerCredentials;
+import dev.inlay.internal.support.ErrorMessages;
 import java.util.concurrent.atomic.AtomicReference;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;

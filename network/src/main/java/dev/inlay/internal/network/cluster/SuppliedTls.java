@@ -1,10 +1,10 @@
 package dev.inlay.internal.network.cluster;
 
 import dev.inlay.internal.cluster.ClusterKeys;
-import dev.inlay.internal.error.ErrorMessages;
 import dev.inlay.internal.network.identity.FullHandshakeTrust;
 import dev.inlay.internal.network.identity.Keys;
 import dev.inlay.internal.network.identity.TlsContexts;
+import dev.inlay.internal.support.ErrorMessages;
 import io.netty.handler.ssl.ClientAuth;
 import io.netty.handler.ssl.SslContext;
 import io.netty.handler.ssl.SslContextBuilder;

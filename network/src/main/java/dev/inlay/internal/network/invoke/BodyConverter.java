@@ -3,7 +3,7 @@ package dev.inlay.internal.network.invoke;
 import dev.inlay.codec.JsonCodec;
 import dev.inlay.codec.TypeRef;
 import dev.inlay.codec.TypedValue;
-import dev.inlay.internal.failure.CallerErrors;
+import dev.inlay.internal.support.CallerErrors;
 import dev.inlay.invoke.InvokeException;
 import dev.inlay.message.InvokeRequest;
 import dev.inlay.message.InvokeResponse;

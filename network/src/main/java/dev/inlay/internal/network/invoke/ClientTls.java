@@ -1,7 +1,7 @@
 package dev.inlay.internal.network.invoke;
 
-import dev.inlay.internal.error.ErrorMessages;
 import dev.inlay.internal.identity.Pem;
+import dev.inlay.internal.support.ErrorMessages;
 import io.netty.handler.ssl.SslContextBuilder;
 import java.io.ByteArrayInputStream;
 import java.io.InputStream;

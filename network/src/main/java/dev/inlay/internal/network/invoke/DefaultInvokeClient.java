@@ -1,9 +1,9 @@
 package dev.inlay.internal.network.invoke;
 
 import dev.inlay.codec.TypeRef;
-import dev.inlay.internal.failure.CallerErrors;
+import dev.inlay.internal.support.BlockingCalls;
+import dev.inlay.internal.support.CallerErrors;
 import dev.inlay.internal.time.ApplicationCode;
-import dev.inlay.internal.time.BlockingCalls;
 import dev.inlay.invoke.BlockingInvokeClient;
 import dev.inlay.invoke.InvokeClient;
 import dev.inlay.message.InvokeRequest;

@@ -3,7 +3,7 @@ package dev.inlay.internal.network.invoke;
 import dev.inlay.error.InlayException;
 import dev.inlay.error.InvokeError;
 import dev.inlay.internal.component.ResourceValueResolver;
-import dev.inlay.internal.error.ErrorMessages;
+import dev.inlay.internal.support.ErrorMessages;
 import dev.inlay.message.InvokeRequest;
 import dev.inlay.message.InvokeResponse;
 import dev.inlay.message.MessageHeaders;

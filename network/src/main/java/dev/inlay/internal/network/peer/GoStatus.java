@@ -1,7 +1,7 @@
 package dev.inlay.internal.network.peer;
 
-import dev.inlay.internal.error.ErrorMessages;
 import dev.inlay.internal.peer.PeerErrors;
+import dev.inlay.internal.support.ErrorMessages;
 import dev.inlay.peer.PeerException;
 import io.grpc.Status;
 

@@ -1,7 +1,7 @@
 package dev.inlay.internal.network.peer;
 
 import dev.inlay.internal.network.app.Loops;
-import dev.inlay.internal.time.DetachedThreads;
+import dev.inlay.internal.support.DetachedThreads;
 import io.netty.channel.EventLoopGroup;
 import io.netty.channel.ServerChannel;
 import io.netty.channel.socket.ServerSocketChannel;

@@ -1,12 +1,12 @@
 package dev.inlay.internal.network.placement;
 
 import dev.inlay.component.AppIdentity;
-import dev.inlay.internal.error.ErrorMessages;
 import dev.inlay.internal.placement.PlacementMember;
 import dev.inlay.internal.placement.PlacementSession;
 import dev.inlay.internal.placement.PlacementView;
 import dev.inlay.internal.placement.TablePlacement;
 import dev.inlay.internal.placement.TypeCollisions;
+import dev.inlay.internal.support.ErrorMessages;
 import dev.inlay.internal.time.Sessions;
 import dev.inlay.peer.PeerAddress;
 import dev.inlay.time.TimeSource;

@@ -5,7 +5,7 @@ import dev.inlay.internal.placement.OrderSequence;
 import dev.inlay.internal.placement.PlacementMember;
 import dev.inlay.internal.placement.PlacementSession;
 import dev.inlay.internal.placement.PlacementView;
-import dev.inlay.internal.time.Durations;
+import dev.inlay.internal.support.Durations;
 import dev.inlay.protocol.placement.v1.Host;
 import dev.inlay.protocol.placement.v1.HostOperation;
 import dev.inlay.protocol.placement.v1.PlacementOrder;

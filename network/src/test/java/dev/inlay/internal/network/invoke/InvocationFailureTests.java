@@ -8,7 +8,7 @@ import static org.assertj.core.api.Assertions.catchThrowableOfType;
 import dev.inlay.error.InlayException;
 import dev.inlay.internal.access.AccessControl;
 import dev.inlay.internal.app.AppChannel;
-import dev.inlay.internal.error.Rewording;
+import dev.inlay.internal.support.Rewording;
 import dev.inlay.message.InvokeRequest;
 import dev.inlay.message.InvokeResponse;
 import dev.inlay.message.MessageBody;

@@ -1,6 +1,6 @@
 package dev.inlay.spring.internal;
 
-import dev.inlay.internal.time.DetachedThreads;
+import dev.inlay.internal.support.DetachedThreads;
 import java.util.concurrent.Executor;
 import java.util.concurrent.ThreadFactory;
 import java.util.function.IntFunction;

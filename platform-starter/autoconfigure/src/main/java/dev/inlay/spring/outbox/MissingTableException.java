@@ -1,6 +1,5 @@
 package dev.inlay.spring.outbox;
 
-import dev.inlay.annotation.InternalApi;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -12,7 +11,6 @@ public final class MissingTableException extends RuntimeException {
 
     private static final long serialVersionUID = 1L;
 
-    @InternalApi
 public MissingTableException(String table, String statements, @Nullable Throwable cause) {
         super(
                 "the application's database has no table " + table
@@ -21,7 +19,6 @@ public MissingTableException(String table, String statements, @Nullable Throwabl
                 cause);
     }
 
-    @InternalApi
 public MissingTableException(MissingTableException missing, String moreStatements) {
         super(missing.getMessage() + "\n" + moreStatements, missing.getCause());
     }
@@ -30,7 +27,6 @@ public MissingTableException(MissingTableException missing, String moreStatement
         super(message, cause);
     }
 
-    @InternalApi
 public static MissingTableException ofForeignTable(String table, String statements, Throwable cause) {
         return new MissingTableException(
                 "the application's database already has a table " + table

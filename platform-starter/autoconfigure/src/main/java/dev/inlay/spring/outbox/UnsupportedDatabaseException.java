@@ -1,13 +1,11 @@
 package dev.inlay.spring.outbox;
 
-import dev.inlay.annotation.InternalApi;
 
 /** Thrown when the outbox or the inbox is used with a database other than PostgreSQL, MySQL, MariaDB or H2. */
 public final class UnsupportedDatabaseException extends RuntimeException {
 
     private static final long serialVersionUID = 1L;
 
-    @InternalApi
 public UnsupportedDatabaseException(String product) {
         super("the outbox and the inbox do not support the database " + product
                 + " (expected: PostgreSQL, MySQL, MariaDB or H2)");

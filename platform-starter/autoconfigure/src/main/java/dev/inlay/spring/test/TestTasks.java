@@ -1,7 +1,6 @@
 package dev.inlay.spring.test;
 
 import dev.inlay.InlayRuntime;
-import dev.inlay.annotation.InternalApi;
 import dev.inlay.internal.job.client.JobChanges;
 import dev.inlay.internal.job.model.TaskNames;
 import dev.inlay.internal.job.run.JobRegistry;
@@ -87,13 +86,11 @@ public final class TestTasks {
         log.forgetCalls();
     }
 
-    @InternalApi
 public void beginTest() {
         clear();
         keys.beginTest();
     }
 
-    @InternalApi
 public void endTest() {
         keys.endTest();
         deleteHeld();

@@ -6,7 +6,7 @@ import dev.inlay.internal.call.ReturnStyle;
 import dev.inlay.internal.call.RunSupervisor;
 import dev.inlay.internal.call.SupervisedRun;
 import dev.inlay.internal.pubsub.TurnMessages;
-import dev.inlay.internal.time.DetachedScheduler;
+import dev.inlay.internal.support.DetachedScheduler;
 import dev.inlay.internal.time.Handoff;
 import dev.inlay.internal.time.InterruptibleCall;
 import dev.inlay.pubsub.PublishRequest;

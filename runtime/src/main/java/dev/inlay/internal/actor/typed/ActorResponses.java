@@ -4,7 +4,7 @@ import dev.inlay.actor.ActorMethodException;
 import dev.inlay.actor.FailureStatus;
 import dev.inlay.codec.JsonCodec;
 import dev.inlay.error.InlayException;
-import dev.inlay.internal.error.ErrorMessages;
+import dev.inlay.internal.support.ErrorMessages;
 import dev.inlay.internal.time.FatalErrorException;
 import dev.inlay.message.InvokeResponse;
 import dev.inlay.message.MessageBody;

@@ -3,7 +3,7 @@ package dev.inlay.internal.cluster.mailbox;
 import dev.inlay.internal.cluster.mailbox.MailboxStore.Key;
 import dev.inlay.internal.cluster.mailbox.MailboxStore.Row;
 import dev.inlay.internal.delivery.Backoff;
-import dev.inlay.internal.error.ErrorMessages;
+import dev.inlay.internal.support.ErrorMessages;
 import dev.inlay.time.TimeSource;
 import java.time.Duration;
 import java.util.List;

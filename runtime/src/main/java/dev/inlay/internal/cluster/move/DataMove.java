@@ -7,7 +7,7 @@ import dev.inlay.internal.cluster.ClusterStore;
 import dev.inlay.internal.cluster.move.MoveRecord.Phase;
 import dev.inlay.internal.cluster.move.MoveSource.EventFile;
 import dev.inlay.internal.component.ComponentRegistry;
-import dev.inlay.internal.error.ErrorMessages;
+import dev.inlay.internal.support.ErrorMessages;
 import dev.inlay.lock.LockStore;
 import dev.inlay.time.TimeSource;
 import java.time.Duration;

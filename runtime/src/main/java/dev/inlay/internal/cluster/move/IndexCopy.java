@@ -2,12 +2,12 @@ package dev.inlay.internal.cluster.move;
 
 import dev.inlay.component.AppIdentity;
 import dev.inlay.internal.deadletter.Pages;
-import dev.inlay.internal.error.ErrorMessages;
 import dev.inlay.internal.state.IndexUnusableException;
 import dev.inlay.internal.state.IndexedStore;
 import dev.inlay.internal.state.WorkflowFilter;
 import dev.inlay.internal.state.WorkflowIndex;
 import dev.inlay.internal.state.WorkflowRow;
+import dev.inlay.internal.support.ErrorMessages;
 import dev.inlay.state.StateStore;
 import java.util.List;
 import java.util.concurrent.ThreadLocalRandom;

@@ -1,9 +1,9 @@
 package dev.inlay.internal.cluster.move;
 
 import dev.inlay.internal.cluster.RunningInstances;
-import dev.inlay.internal.error.ErrorMessages;
 import dev.inlay.internal.state.ExpiryLookup;
 import dev.inlay.internal.state.JournaledStore;
+import dev.inlay.internal.support.ErrorMessages;
 import dev.inlay.state.Concurrency;
 import dev.inlay.state.Consistency;
 import dev.inlay.state.StateStore;

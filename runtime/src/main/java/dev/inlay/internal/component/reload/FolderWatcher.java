@@ -1,7 +1,7 @@
 package dev.inlay.internal.component.reload;
 
-import dev.inlay.internal.error.ErrorMessages;
 import dev.inlay.internal.file.FolderEvents;
+import dev.inlay.internal.support.ErrorMessages;
 import java.io.IOException;
 import java.nio.file.ClosedWatchServiceException;
 import java.nio.file.Files;

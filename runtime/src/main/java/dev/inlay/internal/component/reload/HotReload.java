@@ -7,7 +7,7 @@ import dev.inlay.internal.component.Manifests;
 import dev.inlay.internal.component.Resource;
 import dev.inlay.internal.component.ResourceKind;
 import dev.inlay.internal.component.UsableManifests;
-import dev.inlay.internal.error.ErrorMessages;
+import dev.inlay.internal.support.ErrorMessages;
 import dev.inlay.time.TimeSource;
 import java.time.Duration;
 import java.util.List;

@@ -1,6 +1,5 @@
 package dev.inlay.internal.job.client;
 
-import dev.inlay.internal.error.ErrorMessages;
 import dev.inlay.internal.job.client.ProgressTransfer.Successor;
 import dev.inlay.internal.job.control.ControlCall;
 import dev.inlay.internal.job.control.JobControl;
@@ -13,9 +12,10 @@ import dev.inlay.internal.schedule.JobKey;
 import dev.inlay.internal.schedule.JobScheduler;
 import dev.inlay.internal.schedule.JobSpec;
 import dev.inlay.internal.schedule.JobTarget;
-import dev.inlay.internal.schedule.ScheduleSyntax;
 import dev.inlay.internal.schedule.TriggerRule;
 import dev.inlay.internal.state.StoreLease;
+import dev.inlay.internal.support.ErrorMessages;
+import dev.inlay.internal.support.ScheduleSyntax;
 import dev.inlay.job.JobOptions;
 import dev.inlay.scheduler.JobSchedulerException;
 import dev.inlay.scheduler.JobSchedulerException.Reason;

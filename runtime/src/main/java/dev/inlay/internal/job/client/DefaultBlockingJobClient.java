@@ -1,6 +1,6 @@
 package dev.inlay.internal.job.client;
 
-import dev.inlay.internal.time.BlockingCalls;
+import dev.inlay.internal.support.BlockingCalls;
 import dev.inlay.job.BlockingJobClient;
 import dev.inlay.job.JobClient;
 import dev.inlay.job.JobMethodStatus;

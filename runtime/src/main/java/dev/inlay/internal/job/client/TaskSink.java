@@ -1,7 +1,7 @@
 package dev.inlay.internal.job.client;
 
-import dev.inlay.internal.failure.CallerErrors;
 import dev.inlay.internal.schedule.JobSpec;
+import dev.inlay.internal.support.CallerErrors;
 import dev.inlay.job.JobClient;
 import dev.inlay.pubsub.PublishRequest;
 import java.sql.Connection;

@@ -1,9 +1,9 @@
 package dev.inlay.internal.job.run;
 
 import dev.inlay.internal.concurrent.RateLimit;
-import dev.inlay.internal.error.ErrorMessages;
 import dev.inlay.internal.job.control.ControlCall;
 import dev.inlay.internal.job.store.RetentionRules;
+import dev.inlay.internal.support.ErrorMessages;
 import dev.inlay.scheduler.JobSchedulerException;
 import dev.inlay.time.TimeSource;
 import java.time.Duration;

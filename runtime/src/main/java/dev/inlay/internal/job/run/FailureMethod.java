@@ -1,6 +1,5 @@
 package dev.inlay.internal.job.run;
 
-import dev.inlay.internal.error.ErrorMessages;
 import dev.inlay.internal.job.control.TaskText;
 import dev.inlay.internal.job.model.DataTypes;
 import dev.inlay.internal.job.model.TaskData;
@@ -11,6 +10,7 @@ import dev.inlay.internal.schedule.JobKey;
 import dev.inlay.internal.schedule.JobSpec;
 import dev.inlay.internal.schedule.JobTarget;
 import dev.inlay.internal.schedule.UndeliveredException;
+import dev.inlay.internal.support.ErrorMessages;
 import dev.inlay.internal.time.FatalErrorException;
 import dev.inlay.job.TaskFailure;
 import dev.inlay.scheduler.JobSchedulerException;

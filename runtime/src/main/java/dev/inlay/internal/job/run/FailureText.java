@@ -1,8 +1,8 @@
 package dev.inlay.internal.job.run;
 
-import dev.inlay.internal.error.ErrorMessages;
 import dev.inlay.internal.failure.StackTraces;
 import dev.inlay.internal.schedule.TriggerOutcome;
+import dev.inlay.internal.support.ErrorMessages;
 import dev.inlay.internal.time.FatalErrorException;
 
 /** An exception as the history and a failed trigger keep it. */

@@ -15,7 +15,7 @@ import dev.inlay.internal.job.trigger.TriggerClaim;
 import dev.inlay.internal.schedule.DueJob;
 import dev.inlay.internal.schedule.JobHandler;
 import dev.inlay.internal.schedule.JobScheduler;
-import dev.inlay.internal.time.Durations;
+import dev.inlay.internal.support.Durations;
 import dev.inlay.job.JobMethodStatus;
 import dev.inlay.job.JobRun;
 import dev.inlay.scheduler.JobSchedulerException;

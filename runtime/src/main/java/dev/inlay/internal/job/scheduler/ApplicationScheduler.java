@@ -1,6 +1,5 @@
 package dev.inlay.internal.job.scheduler;
 
-import dev.inlay.internal.error.ErrorMessages;
 import dev.inlay.internal.job.control.ControlCall;
 import dev.inlay.internal.job.control.JobControl;
 import dev.inlay.internal.job.model.TaskTable;
@@ -10,6 +9,7 @@ import dev.inlay.internal.schedule.JobKey;
 import dev.inlay.internal.schedule.JobScheduler;
 import dev.inlay.internal.schedule.JobSpec;
 import dev.inlay.internal.schedule.JobTarget;
+import dev.inlay.internal.support.ErrorMessages;
 import dev.inlay.internal.time.Handoff;
 import dev.inlay.time.TimeSource;
 import java.time.Duration;

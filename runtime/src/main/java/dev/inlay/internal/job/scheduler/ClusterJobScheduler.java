@@ -2,7 +2,6 @@ package dev.inlay.internal.job.scheduler;
 
 import com.google.protobuf.InvalidProtocolBufferException;
 import dev.inlay.component.AppIdentity;
-import dev.inlay.internal.error.ErrorMessages;
 import dev.inlay.internal.job.model.JobKeys;
 import dev.inlay.internal.job.model.JobTimes;
 import dev.inlay.internal.job.model.KeyRange;
@@ -20,7 +19,8 @@ import dev.inlay.internal.schedule.JobHandlers;
 import dev.inlay.internal.schedule.JobKey;
 import dev.inlay.internal.schedule.JobSpec;
 import dev.inlay.internal.schedule.JobTarget;
-import dev.inlay.internal.time.Durations;
+import dev.inlay.internal.support.Durations;
+import dev.inlay.internal.support.ErrorMessages;
 import dev.inlay.internal.time.Handoff;
 import dev.inlay.protocol.internal.scheduler.ScheduleJobRequest;
 import dev.inlay.scheduler.JobSchedulerException;

@@ -1,10 +1,10 @@
 package dev.inlay.internal.job.scheduler;
 
 import dev.inlay.component.AppIdentity;
-import dev.inlay.internal.error.ErrorMessages;
 import dev.inlay.internal.job.model.JobSource;
 import dev.inlay.internal.schedule.JobScheduler;
 import dev.inlay.internal.state.ActorStore;
+import dev.inlay.internal.support.ErrorMessages;
 import dev.inlay.time.TimeSource;
 import java.util.Optional;
 import java.util.UUID;

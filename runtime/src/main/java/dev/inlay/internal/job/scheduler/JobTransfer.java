@@ -1,9 +1,9 @@
 package dev.inlay.internal.job.scheduler;
 
-import dev.inlay.internal.error.ErrorMessages;
 import dev.inlay.internal.job.model.JobSource;
 import dev.inlay.internal.job.model.MovableJob;
 import dev.inlay.internal.schedule.JobScheduler;
+import dev.inlay.internal.support.ErrorMessages;
 import dev.inlay.scheduler.JobSchedulerException;
 import dev.inlay.scheduler.JobSchedulerException.Reason;
 import dev.inlay.time.TimeSource;

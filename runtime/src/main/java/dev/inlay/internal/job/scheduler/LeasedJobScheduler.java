@@ -1,7 +1,6 @@
 package dev.inlay.internal.job.scheduler;
 
 import dev.inlay.component.AppIdentity;
-import dev.inlay.internal.error.ErrorMessages;
 import dev.inlay.internal.job.control.ControlCall;
 import dev.inlay.internal.job.control.JobControl;
 import dev.inlay.internal.job.control.JobInventory;
@@ -18,6 +17,7 @@ import dev.inlay.internal.schedule.UndeliveredException;
 import dev.inlay.internal.state.ActorStore;
 import dev.inlay.internal.state.StoreLease;
 import dev.inlay.internal.state.StoreLease.Term;
+import dev.inlay.internal.support.ErrorMessages;
 import dev.inlay.internal.time.Handoff;
 import dev.inlay.scheduler.JobSchedulerException;
 import dev.inlay.time.TimeSource;

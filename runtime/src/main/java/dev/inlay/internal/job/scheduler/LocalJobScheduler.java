@@ -2,7 +2,6 @@ package dev.inlay.internal.job.scheduler;
 
 import dev.inlay.component.AppIdentity;
 import dev.inlay.internal.component.ComponentLookup;
-import dev.inlay.internal.error.ErrorMessages;
 import dev.inlay.internal.job.store.JobExport;
 import dev.inlay.internal.job.store.JobStore;
 import dev.inlay.internal.job.store.local.JobStorage;
@@ -19,6 +18,7 @@ import dev.inlay.internal.schedule.JobKey;
 import dev.inlay.internal.schedule.JobSpec;
 import dev.inlay.internal.schedule.JobTarget;
 import dev.inlay.internal.state.ActorStore;
+import dev.inlay.internal.support.ErrorMessages;
 import dev.inlay.internal.time.Handoff;
 import dev.inlay.time.TimeSource;
 import java.time.Duration;

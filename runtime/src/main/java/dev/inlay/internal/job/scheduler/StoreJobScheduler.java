@@ -2,7 +2,6 @@ package dev.inlay.internal.job.scheduler;
 
 import dev.inlay.component.AppIdentity;
 import dev.inlay.internal.app.JobMessages;
-import dev.inlay.internal.error.ErrorMessages;
 import dev.inlay.internal.job.control.ApplicationStore;
 import dev.inlay.internal.job.control.ControlCall;
 import dev.inlay.internal.job.control.JobControl;
@@ -21,6 +20,7 @@ import dev.inlay.internal.schedule.JobKey;
 import dev.inlay.internal.schedule.JobScheduler;
 import dev.inlay.internal.schedule.JobSpec;
 import dev.inlay.internal.schedule.JobTarget;
+import dev.inlay.internal.support.ErrorMessages;
 import dev.inlay.internal.time.Handoff;
 import dev.inlay.protocol.internal.scheduler.ScheduleJobRequest;
 import dev.inlay.scheduler.JobSchedulerException;

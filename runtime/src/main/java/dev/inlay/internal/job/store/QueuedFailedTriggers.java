@@ -1,12 +1,12 @@
 package dev.inlay.internal.job.store;
 
-import dev.inlay.internal.error.ErrorMessages;
 import dev.inlay.internal.job.model.DocumentStore;
 import dev.inlay.internal.job.model.Trigger;
 import dev.inlay.internal.schedule.FailedTrigger;
 import dev.inlay.internal.schedule.FailedTriggers;
 import dev.inlay.internal.schedule.TriggerLog;
 import dev.inlay.internal.schedule.TriggerRule;
+import dev.inlay.internal.support.ErrorMessages;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Comparator;

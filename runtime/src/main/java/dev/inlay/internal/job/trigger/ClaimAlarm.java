@@ -1,7 +1,7 @@
 package dev.inlay.internal.job.trigger;
 
 import dev.inlay.internal.schedule.TriggerRule;
-import dev.inlay.internal.time.Durations;
+import dev.inlay.internal.support.Durations;
 import dev.inlay.time.TimeSource;
 import java.time.Duration;
 import java.time.Instant;

@@ -1,7 +1,7 @@
 package dev.inlay.internal.job.trigger;
 
-import dev.inlay.internal.error.ErrorMessages;
-import dev.inlay.internal.time.Durations;
+import dev.inlay.internal.support.Durations;
+import dev.inlay.internal.support.ErrorMessages;
 import dev.inlay.time.TimeSource;
 import java.time.Duration;
 import java.time.Instant;

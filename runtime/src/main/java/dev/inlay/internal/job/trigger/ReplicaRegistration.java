@@ -2,7 +2,7 @@ package dev.inlay.internal.job.trigger;
 
 import dev.inlay.internal.job.store.JobStore;
 import dev.inlay.internal.job.store.Replica;
-import dev.inlay.internal.time.Durations;
+import dev.inlay.internal.support.Durations;
 import dev.inlay.time.TimeSource;
 import java.time.Duration;
 import java.util.List;

@@ -1,8 +1,8 @@
 package dev.inlay.internal.job.trigger;
 
 import dev.inlay.internal.concurrent.RateLimit;
-import dev.inlay.internal.error.ErrorMessages;
 import dev.inlay.internal.job.store.StoreException;
+import dev.inlay.internal.support.ErrorMessages;
 import dev.inlay.time.TimeSource;
 import java.time.Duration;
 import java.util.function.Function;

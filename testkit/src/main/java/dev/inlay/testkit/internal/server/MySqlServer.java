@@ -1,9 +1,9 @@
 package dev.inlay.testkit.internal.server;
 
 import dev.inlay.testkit.component.TestManifest;
+import dev.inlay.testkit.internal.redis.TestCertificate;
 import dev.inlay.testkit.process.ChildProcess;
 import dev.inlay.testkit.process.FreePorts;
-import dev.inlay.testkit.redis.TestCertificate;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -2,7 +2,7 @@ package dev.inlay.testkit.internal.server;
 
 import static org.awaitility.Awaitility.await;
 
-import dev.inlay.testkit.component.Calls;
+import dev.inlay.testkit.internal.component.Calls;
 import dev.inlay.testkit.process.FreePorts;
 import dev.inlay.testkit.redis.EmbeddedRedis;
 import io.lettuce.core.cluster.SlotHash;

@@ -8,7 +8,7 @@ import dev.inlay.internal.state.WorkflowFilter;
 import dev.inlay.internal.state.WorkflowIndex;
 import dev.inlay.internal.state.WorkflowIndex.Change;
 import dev.inlay.internal.state.WorkflowRow;
-import dev.inlay.testkit.component.Calls;
+import dev.inlay.testkit.internal.component.Calls;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;

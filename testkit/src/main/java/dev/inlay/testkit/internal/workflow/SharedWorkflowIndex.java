@@ -11,7 +11,7 @@ import dev.inlay.component.Component;
 import dev.inlay.internal.state.IndexedStore;
 import dev.inlay.internal.state.WorkflowIndex;
 import dev.inlay.internal.state.WorkflowIndex.Change;
-import dev.inlay.testkit.component.Calls;
+import dev.inlay.testkit.internal.component.Calls;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Supplier;

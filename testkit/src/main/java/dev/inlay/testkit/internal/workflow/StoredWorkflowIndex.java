@@ -9,7 +9,7 @@ import dev.inlay.internal.state.IndexUnusableException;
 import dev.inlay.internal.state.IndexedStore;
 import dev.inlay.internal.state.WorkflowIndex;
 import dev.inlay.internal.state.WorkflowRow;
-import dev.inlay.testkit.component.Calls;
+import dev.inlay.testkit.internal.component.Calls;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;

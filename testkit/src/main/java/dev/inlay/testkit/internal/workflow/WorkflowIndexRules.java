@@ -13,7 +13,7 @@ import dev.inlay.internal.state.WorkflowIndex;
 import dev.inlay.internal.state.WorkflowIndex.Change;
 import dev.inlay.internal.state.WorkflowRow;
 import dev.inlay.internal.state.WorkflowRow.Position;
-import dev.inlay.testkit.component.Calls;
+import dev.inlay.testkit.internal.component.Calls;
 import java.time.Instant;
 import java.util.Comparator;
 import java.util.HashMap;

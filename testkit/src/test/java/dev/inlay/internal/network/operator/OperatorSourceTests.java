@@ -1,6 +1,5 @@
 package dev.inlay.internal.network.operator;
 
-import dev.inlay.internal.component.ComponentResources;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
@@ -13,13 +12,14 @@ import dev.inlay.component.AppIdentity;
 import dev.inlay.component.ComponentManifest;
 import dev.inlay.component.MetadataItem;
 import dev.inlay.internal.component.ClusterResourceReader;
+import dev.inlay.internal.component.ComponentResources;
 import dev.inlay.internal.component.Manifests;
 import dev.inlay.internal.component.Resource;
 import dev.inlay.internal.identity.SpiffeId;
 import dev.inlay.internal.network.identity.IdentityTls;
 import dev.inlay.internal.network.identity.PeerMatchers;
-import dev.inlay.testkit.controlplane.FakeControlPlane;
-import dev.inlay.testkit.identity.TestWorkload;
+import dev.inlay.testkit.internal.controlplane.FakeControlPlane;
+import dev.inlay.testkit.internal.identity.TestWorkload;
 import dev.inlay.time.TimeSource;
 import io.grpc.netty.NettyChannelBuilder;
 import java.nio.charset.StandardCharsets;

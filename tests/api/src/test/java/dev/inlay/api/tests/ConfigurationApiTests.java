@@ -1,7 +1,6 @@
 package dev.inlay.api.tests;
 
-import dev.inlay.internal.boot.ManagedRuntime;
-import static dev.inlay.testkit.component.Calls.await;
+import static dev.inlay.testkit.internal.component.Calls.await;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -11,13 +10,14 @@ import dev.inlay.component.ComponentFactory;
 import dev.inlay.component.ComponentManifest;
 import dev.inlay.component.MetadataField;
 import dev.inlay.component.ResourceSource;
-import dev.inlay.component.local.configuration.InMemoryConfigurationStore;
+import dev.inlay.component.local.internal.configuration.InMemoryConfigurationStore;
 import dev.inlay.configuration.ConfigurationItem;
 import dev.inlay.configuration.ConfigurationStore;
+import dev.inlay.internal.boot.ManagedRuntime;
 import dev.inlay.internal.boot.RuntimeBuilder;
 import dev.inlay.internal.network.GrpcNetwork;
 import dev.inlay.internal.network.api.grpc.GrpcApiServer;
-import dev.inlay.testkit.component.Calls;
+import dev.inlay.testkit.internal.component.Calls;
 import io.dapr.v1.CommonProtos;
 import io.dapr.v1.DaprConfigurationProtos.GetConfigurationRequest;
 import io.dapr.v1.DaprConfigurationProtos.SubscribeConfigurationRequest;

@@ -9,7 +9,7 @@ import dev.inlay.crypto.DataCipher;
 import dev.inlay.crypto.EncryptOptions;
 import dev.inlay.crypto.KeyWrapAlgorithm;
 import dev.inlay.internal.network.grpc.ReactiveCalls;
-import dev.inlay.testkit.component.Calls;
+import dev.inlay.testkit.internal.component.Calls;
 import io.dapr.v1.CommonProtos.StreamPayload;
 import io.dapr.v1.DaprCryptoProtos.DecryptRequest;
 import io.dapr.v1.DaprCryptoProtos.DecryptRequestOptions;

@@ -1,13 +1,13 @@
 package dev.inlay.api.tests;
 
-import dev.inlay.internal.boot.RuntimeBuilder;
-import dev.inlay.internal.boot.ManagedRuntime;
 import dev.inlay.RuntimeOptions;
 import dev.inlay.component.ComponentManifest;
 import dev.inlay.component.ResourceSource;
 import dev.inlay.crypto.CryptoClient;
+import dev.inlay.internal.boot.ManagedRuntime;
+import dev.inlay.internal.boot.RuntimeBuilder;
 import dev.inlay.internal.network.api.grpc.GrpcApiServer;
-import dev.inlay.testkit.component.Calls;
+import dev.inlay.testkit.internal.component.Calls;
 import java.net.InetSocketAddress;
 import java.nio.file.Path;
 import java.time.Duration;

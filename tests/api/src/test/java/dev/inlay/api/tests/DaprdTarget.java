@@ -1,6 +1,6 @@
 package dev.inlay.api.tests;
 
-import dev.inlay.testkit.daprd.Daprd;
+import dev.inlay.testkit.internal.daprd.Daprd;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;

@@ -7,7 +7,7 @@ import dev.inlay.crypto.CryptoClient;
 import dev.inlay.crypto.EncryptOptions;
 import dev.inlay.crypto.KeyWrapAlgorithm;
 import dev.inlay.internal.network.grpc.ReactiveCalls;
-import dev.inlay.testkit.component.Calls;
+import dev.inlay.testkit.internal.component.Calls;
 import dev.inlay.testkit.process.ChildProcess;
 import io.dapr.v1.DaprCryptoProtos.EncryptRequest;
 import io.dapr.v1.DaprCryptoProtos.EncryptResponse;

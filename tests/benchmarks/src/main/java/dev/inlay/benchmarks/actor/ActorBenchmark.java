@@ -20,7 +20,7 @@ import dev.inlay.benchmarks.state.StateBenchmark;
 import dev.inlay.benchmarks.state.Store;
 import dev.inlay.benchmarks.table.Contender;
 import dev.inlay.benchmarks.table.Row;
-import dev.inlay.testkit.daprd.Daprd;
+import dev.inlay.testkit.internal.daprd.Daprd;
 import dev.inlay.testkit.process.ChildProcess;
 import java.io.IOException;
 import java.util.ArrayList;

@@ -1,6 +1,5 @@
 package dev.inlay.benchmarks.event;
 
-import dev.inlay.internal.boot.ManagedRuntime;
 import dev.inlay.RuntimeOptions;
 import dev.inlay.benchmarks.load.Comparison;
 import dev.inlay.benchmarks.load.Driver;
@@ -16,10 +15,11 @@ import dev.inlay.benchmarks.rig.Redis;
 import dev.inlay.benchmarks.rig.Rig;
 import dev.inlay.benchmarks.table.Contender;
 import dev.inlay.benchmarks.table.Row;
+import dev.inlay.internal.boot.ManagedRuntime;
 import dev.inlay.pubsub.PublishClient;
 import dev.inlay.pubsub.PublishOptions;
-import dev.inlay.testkit.daprd.Daprd;
-import dev.inlay.testkit.kafka.KafkaServer;
+import dev.inlay.testkit.internal.daprd.Daprd;
+import dev.inlay.testkit.internal.kafka.KafkaServer;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;

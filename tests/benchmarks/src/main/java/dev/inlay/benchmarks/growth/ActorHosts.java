@@ -6,7 +6,7 @@ import dev.inlay.benchmarks.rig.HttpApplication;
 import dev.inlay.benchmarks.rig.Manifests;
 import dev.inlay.benchmarks.rig.Redis;
 import dev.inlay.benchmarks.rig.Rig;
-import dev.inlay.testkit.daprd.Daprd;
+import dev.inlay.testkit.internal.daprd.Daprd;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;

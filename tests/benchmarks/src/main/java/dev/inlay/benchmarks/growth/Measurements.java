@@ -2,7 +2,7 @@ package dev.inlay.benchmarks.growth;
 
 import dev.inlay.benchmarks.rig.MeasuredProcess;
 import dev.inlay.benchmarks.rig.Rig;
-import dev.inlay.testkit.daprd.Daprd;
+import dev.inlay.testkit.internal.daprd.Daprd;
 import java.time.Duration;
 import java.util.function.IntFunction;
 import reactor.core.publisher.Flux;

@@ -15,7 +15,7 @@ import dev.inlay.benchmarks.rig.SpringApplications;
 import dev.inlay.benchmarks.servlet.OrderController;
 import dev.inlay.benchmarks.table.Contender;
 import dev.inlay.benchmarks.table.Row;
-import dev.inlay.testkit.daprd.Daprd;
+import dev.inlay.testkit.internal.daprd.Daprd;
 import dev.inlay.testkit.process.ChildProcess;
 import dev.inlay.testkit.process.FreePorts;
 import java.io.IOException;

@@ -3,7 +3,7 @@ package dev.inlay.benchmarks.load;
 import dev.inlay.benchmarks.rig.HttpApiClient;
 import dev.inlay.benchmarks.rig.MeasuredProcess;
 import dev.inlay.benchmarks.rig.Rig;
-import dev.inlay.testkit.daprd.Daprd;
+import dev.inlay.testkit.internal.daprd.Daprd;
 import dev.inlay.testkit.process.ChildProcess;
 import java.time.Duration;
 import java.util.List;

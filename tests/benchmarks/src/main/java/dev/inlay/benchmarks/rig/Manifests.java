@@ -1,6 +1,6 @@
 package dev.inlay.benchmarks.rig;
 
-import dev.inlay.testkit.kafka.KafkaServer;
+import dev.inlay.testkit.internal.kafka.KafkaServer;
 import java.nio.file.Path;
 import org.jspecify.annotations.Nullable;
 

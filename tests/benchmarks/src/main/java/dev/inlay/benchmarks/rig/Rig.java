@@ -1,8 +1,8 @@
 package dev.inlay.benchmarks.rig;
 
 import dev.inlay.benchmarks.table.Contender;
-import dev.inlay.testkit.daprd.ControlPlaneProgram;
-import dev.inlay.testkit.daprd.Daprd;
+import dev.inlay.testkit.internal.daprd.ControlPlaneProgram;
+import dev.inlay.testkit.internal.daprd.Daprd;
 import dev.inlay.testkit.process.ChildProcess;
 import dev.inlay.testkit.process.FreePorts;
 import java.io.File;

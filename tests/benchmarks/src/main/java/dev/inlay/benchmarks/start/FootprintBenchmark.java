@@ -6,7 +6,7 @@ import dev.inlay.benchmarks.rig.Redis;
 import dev.inlay.benchmarks.rig.Rig;
 import dev.inlay.benchmarks.table.Contender;
 import dev.inlay.benchmarks.table.Row;
-import dev.inlay.testkit.daprd.Daprd;
+import dev.inlay.testkit.internal.daprd.Daprd;
 import java.io.IOException;
 import java.util.List;
 import java.util.Map;

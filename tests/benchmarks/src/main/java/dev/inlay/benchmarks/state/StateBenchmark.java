@@ -15,7 +15,7 @@ import dev.inlay.benchmarks.rig.Rig;
 import dev.inlay.benchmarks.table.Contender;
 import dev.inlay.benchmarks.table.Row;
 import dev.inlay.state.StateClient;
-import dev.inlay.testkit.daprd.Daprd;
+import dev.inlay.testkit.internal.daprd.Daprd;
 import java.io.IOException;
 import java.math.BigDecimal;
 import java.time.Duration;

@@ -2,7 +2,7 @@ package dev.inlay.brokers.cluster;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.inlay.component.mysql.MySqlStateStoreFactory;
+import dev.inlay.component.mysql.internal.MySqlStateStoreFactory;
 import dev.inlay.testkit.process.ChildProcess;
 import dev.inlay.testkit.process.FreePorts;
 import dev.inlay.testkit.process.TcpProxy;

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import com.example.transfers.TransferService;
-import dev.inlay.testkit.postgres.PgBouncer;
+import dev.inlay.testkit.internal.postgres.PgBouncer;
 import dev.inlay.testkit.process.ChildProcess;
 import java.io.IOException;
 import java.net.InetAddress;

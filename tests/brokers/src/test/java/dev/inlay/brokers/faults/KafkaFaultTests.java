@@ -1,6 +1,6 @@
 package dev.inlay.brokers.faults;
 
-import dev.inlay.testkit.kafka.KafkaServer;
+import dev.inlay.testkit.internal.kafka.KafkaServer;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -82,7 +82,7 @@ class RuntimeHintsTests {
         }
 
         assertThat(names)
-                .contains("dev/inlay/internal/component/types.txt", "dev/inlay/component/redis/set.lua")
+                .contains("dev/inlay/internal/component/types.txt", "dev/inlay/component/redis/internal/set.lua")
                 .filteredOn(name -> !name.endsWith("BlockHoundIntegration"))
                 .allMatch(name -> resource().forResource(name).test(HINTS));
     }
@@ -91,7 +91,7 @@ class RuntimeHintsTests {
     void whatInlayFindsByNameCanBeCreatedAndCalled() {
         assertThat(List.of("PostgresStateStoreFactory", "PostgresClusterStoreFactory"))
                 .allMatch(name ->
-                        has("dev.inlay.component.postgres." + name, MemberCategory.INVOKE_DECLARED_CONSTRUCTORS));
+                        has("dev.inlay.component.postgres.internal." + name, MemberCategory.INVOKE_DECLARED_CONSTRUCTORS));
         assertThat(has("org.sqlite.SQLiteJDBCLoader", MemberCategory.INVOKE_PUBLIC_METHODS))
                 .isTrue();
         assertThat(HINTS)

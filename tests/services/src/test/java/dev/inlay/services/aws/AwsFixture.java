@@ -1,10 +1,10 @@
 package dev.inlay.services.aws;
 
-import static dev.inlay.testkit.component.Calls.await;
+import static dev.inlay.testkit.internal.component.Calls.await;
 
 import dev.inlay.component.Component;
-import dev.inlay.testkit.component.Calls;
 import dev.inlay.testkit.component.TestManifest;
+import dev.inlay.testkit.internal.component.Calls;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;

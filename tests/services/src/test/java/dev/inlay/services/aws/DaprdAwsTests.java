@@ -1,8 +1,8 @@
 package dev.inlay.services.aws;
 
 import static dev.inlay.services.aws.AwsFixture.eventually;
-import static dev.inlay.testkit.component.Calls.await;
-import static dev.inlay.testkit.component.Calls.result;
+import static dev.inlay.testkit.internal.component.Calls.await;
+import static dev.inlay.testkit.internal.component.Calls.result;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -20,7 +20,7 @@ import dev.inlay.state.StateValue;
 import dev.inlay.state.StoreGet;
 import dev.inlay.state.StoreSet;
 import dev.inlay.state.StoredValue;
-import dev.inlay.testkit.daprd.Daprd;
+import dev.inlay.testkit.internal.daprd.Daprd;
 import java.io.IOException;
 import java.net.http.HttpResponse;
 import java.nio.file.Path;

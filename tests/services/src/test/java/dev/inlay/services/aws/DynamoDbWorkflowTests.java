@@ -1,14 +1,14 @@
 package dev.inlay.services.aws;
 
-import dev.inlay.internal.boot.ManagedRuntime;
-import static dev.inlay.testkit.component.Calls.await;
-import static dev.inlay.testkit.component.Calls.result;
+import static dev.inlay.testkit.internal.component.Calls.await;
+import static dev.inlay.testkit.internal.component.Calls.result;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.inlay.RuntimeOptions;
 import dev.inlay.component.ComponentManifest;
 import dev.inlay.component.ResourceSource;
 import dev.inlay.internal.app.AppHealth;
+import dev.inlay.internal.boot.ManagedRuntime;
 import dev.inlay.internal.boot.RuntimeBuilder;
 import dev.inlay.internal.workflow.EmbeddedWorker;
 import dev.inlay.internal.workflow.LazyWorkflows;
@@ -16,7 +16,7 @@ import dev.inlay.internal.workflow.typed.BeanWorkflows;
 import dev.inlay.internal.workflow.typed.activity.ActivityBean;
 import dev.inlay.internal.workflow.typed.activity.StopPolicy;
 import dev.inlay.internal.workflow.typed.declaration.Proxies;
-import dev.inlay.testkit.component.Calls;
+import dev.inlay.testkit.internal.component.Calls;
 import dev.inlay.workflow.Activities;
 import dev.inlay.workflow.Run;
 import dev.inlay.workflow.Signal;

@@ -1,8 +1,8 @@
 package dev.inlay.services.azure;
 
-import static dev.inlay.testkit.component.Calls.await;
-import static dev.inlay.testkit.component.Calls.failureOf;
-import static dev.inlay.testkit.component.Calls.result;
+import static dev.inlay.testkit.internal.component.Calls.await;
+import static dev.inlay.testkit.internal.component.Calls.failureOf;
+import static dev.inlay.testkit.internal.component.Calls.result;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -34,7 +34,7 @@ import dev.inlay.state.StateStore;
 import dev.inlay.state.StoreDelete;
 import dev.inlay.state.StoreGet;
 import dev.inlay.testkit.component.TestManifest;
-import dev.inlay.testkit.identity.TestAuthority;
+import dev.inlay.testkit.internal.identity.TestAuthority;
 import dev.inlay.time.TimeSource;
 import java.io.IOException;
 import java.net.InetAddress;

@@ -1,7 +1,7 @@
 package dev.inlay.services.azure;
 
-import static dev.inlay.testkit.component.Calls.await;
-import static dev.inlay.testkit.component.Calls.result;
+import static dev.inlay.testkit.internal.component.Calls.await;
+import static dev.inlay.testkit.internal.component.Calls.result;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -12,7 +12,7 @@ import dev.inlay.codec.JsonCodec;
 import dev.inlay.state.StateStore;
 import dev.inlay.state.StoreGet;
 import dev.inlay.testkit.component.TestManifest;
-import dev.inlay.testkit.daprd.Daprd;
+import dev.inlay.testkit.internal.daprd.Daprd;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;

@@ -1,11 +1,11 @@
 package dev.inlay.services.azure;
 
-import static dev.inlay.testkit.component.Calls.await;
-import static dev.inlay.testkit.component.Calls.result;
+import static dev.inlay.testkit.internal.component.Calls.await;
+import static dev.inlay.testkit.internal.component.Calls.result;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.inlay.component.ComponentContext;
-import dev.inlay.component.azureblobs.BlobStateStoreFactory;
+import dev.inlay.component.azureblobs.internal.BlobStateStoreFactory;
 import dev.inlay.state.Concurrency;
 import dev.inlay.state.Consistency;
 import dev.inlay.state.StateStore;

@@ -1,8 +1,8 @@
 package dev.inlay.services.llm;
 
 import static dev.inlay.conversation.ConversationMessage.user;
-import static dev.inlay.testkit.component.Calls.failureOf;
-import static dev.inlay.testkit.component.Calls.result;
+import static dev.inlay.testkit.internal.component.Calls.failureOf;
+import static dev.inlay.testkit.internal.component.Calls.result;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.inlay.conversation.ConversationMessage;
@@ -11,7 +11,7 @@ import dev.inlay.conversation.ConversationResponse;
 import dev.inlay.conversation.LanguageModel;
 import dev.inlay.conversation.RejectedPromptException;
 import dev.inlay.conversation.ToolCall;
-import dev.inlay.internal.conversation.PlainAnswers;
+import dev.inlay.internal.support.PlainAnswers;
 import dev.inlay.testkit.internal.ConsoleOutput;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;

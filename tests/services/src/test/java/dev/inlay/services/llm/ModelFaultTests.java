@@ -2,16 +2,16 @@ package dev.inlay.services.llm;
 
 import static dev.inlay.conversation.ConversationMessage.user;
 import static dev.inlay.services.llm.ScriptedService.KEY;
-import static dev.inlay.testkit.component.Calls.await;
-import static dev.inlay.testkit.component.Calls.failureOf;
-import static dev.inlay.testkit.component.Calls.result;
+import static dev.inlay.testkit.internal.component.Calls.await;
+import static dev.inlay.testkit.internal.component.Calls.failureOf;
+import static dev.inlay.testkit.internal.component.Calls.result;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.inlay.conversation.ConversationRequest;
 import dev.inlay.conversation.ConversationResponse;
 import dev.inlay.conversation.LanguageModel;
 import dev.inlay.conversation.RejectedPromptException;
-import dev.inlay.testkit.component.Calls;
+import dev.inlay.testkit.internal.component.Calls;
 import dev.inlay.time.TimeSource;
 import java.io.PrintWriter;
 import java.io.StringWriter;

@@ -5,8 +5,8 @@ import static dev.inlay.conversation.ConversationMessage.system;
 import static dev.inlay.conversation.ConversationMessage.toolResult;
 import static dev.inlay.conversation.ConversationMessage.user;
 import static dev.inlay.services.llm.ScriptedService.json;
-import static dev.inlay.testkit.component.Calls.failureOf;
-import static dev.inlay.testkit.component.Calls.result;
+import static dev.inlay.testkit.internal.component.Calls.failureOf;
+import static dev.inlay.testkit.internal.component.Calls.result;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.inlay.conversation.ConversationRequest;

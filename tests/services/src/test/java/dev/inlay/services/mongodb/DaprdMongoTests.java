@@ -1,8 +1,8 @@
 package dev.inlay.services.mongodb;
 
-import static dev.inlay.testkit.component.Calls.await;
-import static dev.inlay.testkit.component.Calls.failureOf;
-import static dev.inlay.testkit.component.Calls.result;
+import static dev.inlay.testkit.internal.component.Calls.await;
+import static dev.inlay.testkit.internal.component.Calls.failureOf;
+import static dev.inlay.testkit.internal.component.Calls.result;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -18,7 +18,7 @@ import dev.inlay.state.StoreGet;
 import dev.inlay.state.StoreSet;
 import dev.inlay.state.StoredValue;
 import dev.inlay.testkit.component.TestManifest;
-import dev.inlay.testkit.daprd.Daprd;
+import dev.inlay.testkit.internal.daprd.Daprd;
 import io.dapr.v1.CommonProtos.StateItem;
 import io.dapr.v1.DaprGrpc;
 import io.dapr.v1.DaprStateProtos.GetStateRequest;

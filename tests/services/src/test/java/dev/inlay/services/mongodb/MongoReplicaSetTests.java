@@ -1,9 +1,9 @@
 package dev.inlay.services.mongodb;
 
 import static dev.inlay.services.mongodb.MongoServer.all;
-import static dev.inlay.testkit.component.Calls.await;
-import static dev.inlay.testkit.component.Calls.failureOf;
-import static dev.inlay.testkit.component.Calls.result;
+import static dev.inlay.testkit.internal.component.Calls.await;
+import static dev.inlay.testkit.internal.component.Calls.failureOf;
+import static dev.inlay.testkit.internal.component.Calls.result;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -28,9 +28,9 @@ import dev.inlay.state.StoreGetResult;
 import dev.inlay.state.StoreOperation;
 import dev.inlay.state.StoreSet;
 import dev.inlay.state.UnexpectedValueException;
-import dev.inlay.testkit.component.Calls;
 import dev.inlay.testkit.component.Failover;
 import dev.inlay.testkit.component.TestManifest;
+import dev.inlay.testkit.internal.component.Calls;
 import dev.inlay.testkit.internal.workflow.WorkflowIndexRules;
 import dev.inlay.testkit.process.TcpProxy;
 import dev.inlay.testkit.state.StateStoreKit;

@@ -1,8 +1,8 @@
 package dev.inlay.services.mongodb;
 
-import static dev.inlay.testkit.component.Calls.await;
-import static dev.inlay.testkit.component.Calls.failureOf;
-import static dev.inlay.testkit.component.Calls.result;
+import static dev.inlay.testkit.internal.component.Calls.await;
+import static dev.inlay.testkit.internal.component.Calls.failureOf;
+import static dev.inlay.testkit.internal.component.Calls.result;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.inlay.codec.JsonCodec;
@@ -23,7 +23,7 @@ import dev.inlay.state.StoreDelete;
 import dev.inlay.state.StoreGet;
 import dev.inlay.state.StoreSet;
 import dev.inlay.testkit.component.TestManifest;
-import dev.inlay.testkit.redis.TestCertificate;
+import dev.inlay.testkit.internal.redis.TestCertificate;
 import dev.inlay.time.TimeSource;
 import java.io.IOException;
 import java.nio.file.Files;

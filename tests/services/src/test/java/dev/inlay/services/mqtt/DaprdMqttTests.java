@@ -3,7 +3,7 @@ package dev.inlay.services.mqtt;
 import static dev.inlay.services.mqtt.MqttFixture.eventually;
 import static dev.inlay.services.mqtt.MqttFixture.into;
 import static dev.inlay.services.mqtt.MqttFixture.publish;
-import static dev.inlay.testkit.component.Calls.await;
+import static dev.inlay.testkit.internal.component.Calls.await;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -12,7 +12,7 @@ import dev.inlay.binding.InputBinding;
 import dev.inlay.binding.OutputBinding;
 import dev.inlay.pubsub.MessageBroker;
 import dev.inlay.testkit.component.TestManifest;
-import dev.inlay.testkit.daprd.Daprd;
+import dev.inlay.testkit.internal.daprd.Daprd;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;

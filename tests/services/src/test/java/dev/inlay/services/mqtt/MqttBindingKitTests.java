@@ -1,7 +1,7 @@
 package dev.inlay.services.mqtt;
 
 import static dev.inlay.services.mqtt.MqttFixture.eventually;
-import static dev.inlay.testkit.component.Calls.await;
+import static dev.inlay.testkit.internal.component.Calls.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.inlay.binding.BindingEvent;

@@ -1,7 +1,5 @@
 package dev.inlay.services.mqtt;
 
-import dev.inlay.internal.boot.RuntimeBuilder;
-import dev.inlay.internal.boot.ManagedRuntime;
 import static dev.inlay.internal.pubsub.Subscription.Type.PROGRAMMATIC;
 import static dev.inlay.services.mqtt.MqttFixture.eventually;
 import static dev.inlay.services.mqtt.MqttFixture.into;
@@ -9,23 +7,25 @@ import static dev.inlay.services.mqtt.MqttFixture.publish;
 import static dev.inlay.services.mqtt.MqttFixture.subscribe;
 import static dev.inlay.services.mqtt.MqttFixture.subscribed;
 import static dev.inlay.services.mqtt.MqttFixture.text;
-import static dev.inlay.testkit.component.Calls.await;
-import static dev.inlay.testkit.component.Calls.failureOf;
+import static dev.inlay.testkit.internal.component.Calls.await;
+import static dev.inlay.testkit.internal.component.Calls.failureOf;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.inlay.RuntimeOptions;
 import dev.inlay.component.ComponentManifest;
 import dev.inlay.component.ResourceSource;
 import dev.inlay.internal.app.AppHealth;
+import dev.inlay.internal.boot.ManagedRuntime;
+import dev.inlay.internal.boot.RuntimeBuilder;
 import dev.inlay.internal.pubsub.Subscription.Route;
 import dev.inlay.internal.pubsub.TopicRegistry;
 import dev.inlay.pubsub.BrokerMessage;
 import dev.inlay.pubsub.EventHandler;
 import dev.inlay.pubsub.MessageBroker;
 import dev.inlay.services.mqtt.MqttFixture.Subscription;
-import dev.inlay.testkit.component.Calls;
+import dev.inlay.testkit.internal.component.Calls;
+import dev.inlay.testkit.internal.redis.TestCertificate;
 import dev.inlay.testkit.process.TcpProxy;
-import dev.inlay.testkit.redis.TestCertificate;
 import java.io.IOException;
 import java.lang.reflect.Type;
 import java.time.Duration;

@@ -2,8 +2,8 @@ package dev.inlay.services.mysql;
 
 import dev.inlay.component.Component;
 import dev.inlay.state.StateStore;
-import dev.inlay.testkit.component.Calls;
 import dev.inlay.testkit.component.Failover;
+import dev.inlay.testkit.internal.component.Calls;
 import dev.inlay.testkit.internal.server.MySqlServer;
 import dev.inlay.testkit.internal.server.MySqlServer.Vendor;
 import dev.inlay.testkit.internal.workflow.WorkflowIndexRules;

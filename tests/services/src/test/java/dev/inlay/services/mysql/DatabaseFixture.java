@@ -6,7 +6,7 @@ import dev.inlay.internal.job.store.JobStore;
 import dev.inlay.pubsub.BrokerMessage;
 import dev.inlay.pubsub.MessageBroker;
 import dev.inlay.pubsub.SubscribeRequest;
-import dev.inlay.testkit.component.Calls;
+import dev.inlay.testkit.internal.component.Calls;
 import dev.inlay.testkit.internal.job.TestJobs;
 import dev.inlay.testkit.internal.server.MySqlServer;
 import dev.inlay.testkit.internal.server.MySqlServer.Vendor;

@@ -2,8 +2,8 @@ package dev.inlay.services.mysql;
 
 import dev.inlay.component.Component;
 import dev.inlay.pubsub.MessageBroker;
-import dev.inlay.testkit.component.Calls;
 import dev.inlay.testkit.component.Failover;
+import dev.inlay.testkit.internal.component.Calls;
 import dev.inlay.testkit.internal.server.MySqlServer.Vendor;
 import dev.inlay.testkit.pubsub.MessageBrokerKit;
 import java.io.IOException;

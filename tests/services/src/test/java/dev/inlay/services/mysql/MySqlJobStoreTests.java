@@ -7,7 +7,7 @@ import dev.inlay.internal.job.scheduler.ClusterJobScheduler;
 import dev.inlay.internal.job.store.JobStore;
 import dev.inlay.internal.schedule.JobScheduler;
 import dev.inlay.internal.schedule.JobSpec;
-import dev.inlay.testkit.component.Calls;
+import dev.inlay.testkit.internal.component.Calls;
 import dev.inlay.testkit.internal.job.FailedTriggerRules;
 import dev.inlay.testkit.internal.job.JobMethodContract;
 import dev.inlay.testkit.internal.job.TestJobs;

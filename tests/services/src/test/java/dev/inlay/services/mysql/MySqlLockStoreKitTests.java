@@ -1,10 +1,10 @@
 package dev.inlay.services.mysql;
 
-import static dev.inlay.testkit.component.Calls.result;
+import static dev.inlay.testkit.internal.component.Calls.result;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.inlay.lock.LockStore;
-import dev.inlay.testkit.component.Calls;
+import dev.inlay.testkit.internal.component.Calls;
 import dev.inlay.testkit.internal.server.MySqlServer;
 import dev.inlay.testkit.internal.server.MySqlServer.Vendor;
 import dev.inlay.testkit.lock.LockStoreKit;

@@ -7,7 +7,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.inlay.state.Concurrency;
 import dev.inlay.state.StateStore;
-import dev.inlay.testkit.component.Calls;
+import dev.inlay.testkit.internal.component.Calls;
 import dev.inlay.testkit.internal.server.MySqlServer;
 import dev.inlay.testkit.internal.workflow.StoredWorkflowIndex;
 import java.io.IOException;

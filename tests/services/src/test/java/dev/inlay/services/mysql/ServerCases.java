@@ -1,7 +1,7 @@
 package dev.inlay.services.mysql;
 
-import static dev.inlay.testkit.component.Calls.failureOf;
-import static dev.inlay.testkit.component.Calls.result;
+import static dev.inlay.testkit.internal.component.Calls.failureOf;
+import static dev.inlay.testkit.internal.component.Calls.result;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.catchThrowable;
@@ -15,8 +15,8 @@ import dev.inlay.internal.job.store.JobStore;
 import dev.inlay.lock.LockStore;
 import dev.inlay.pubsub.MessageBroker;
 import dev.inlay.state.StateStore;
-import dev.inlay.testkit.component.Calls;
 import dev.inlay.testkit.component.TestManifest;
+import dev.inlay.testkit.internal.component.Calls;
 import dev.inlay.testkit.internal.server.MySqlServer;
 import dev.inlay.testkit.internal.server.MySqlServer.Vendor;
 import dev.inlay.testkit.process.TcpProxy;

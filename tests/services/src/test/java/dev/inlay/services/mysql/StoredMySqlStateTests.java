@@ -13,7 +13,7 @@ import dev.inlay.state.StoreDelete;
 import dev.inlay.state.StoreGet;
 import dev.inlay.state.StoreGetResult;
 import dev.inlay.state.StoredValue;
-import dev.inlay.testkit.component.Calls;
+import dev.inlay.testkit.internal.component.Calls;
 import dev.inlay.testkit.internal.server.MySqlServer;
 import java.io.IOException;
 import java.io.InputStream;

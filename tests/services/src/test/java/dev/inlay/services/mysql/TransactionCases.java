@@ -1,7 +1,7 @@
 package dev.inlay.services.mysql;
 
-import static dev.inlay.testkit.component.Calls.failureOf;
-import static dev.inlay.testkit.component.Calls.result;
+import static dev.inlay.testkit.internal.component.Calls.failureOf;
+import static dev.inlay.testkit.internal.component.Calls.result;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.inlay.internal.cluster.ClusterStore;
@@ -14,8 +14,8 @@ import dev.inlay.state.Concurrency;
 import dev.inlay.state.StateStore;
 import dev.inlay.state.StoreDelete;
 import dev.inlay.state.StoreOperation;
-import dev.inlay.testkit.component.Calls;
 import dev.inlay.testkit.component.TestManifest;
+import dev.inlay.testkit.internal.component.Calls;
 import dev.inlay.testkit.internal.server.MySqlServer.Vendor;
 import java.sql.Connection;
 import java.sql.SQLException;

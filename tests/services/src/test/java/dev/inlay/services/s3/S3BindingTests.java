@@ -1,8 +1,8 @@
 package dev.inlay.services.s3;
 
-import static dev.inlay.testkit.component.Calls.await;
-import static dev.inlay.testkit.component.Calls.failureOf;
-import static dev.inlay.testkit.component.Calls.result;
+import static dev.inlay.testkit.internal.component.Calls.await;
+import static dev.inlay.testkit.internal.component.Calls.failureOf;
+import static dev.inlay.testkit.internal.component.Calls.result;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -16,8 +16,8 @@ import dev.inlay.component.InvalidComponentException;
 import dev.inlay.internal.binding.DataOrigin;
 import dev.inlay.testkit.binding.OutputBindingKit;
 import dev.inlay.testkit.binding.Restart;
-import dev.inlay.testkit.component.Calls;
 import dev.inlay.testkit.component.TestManifest;
+import dev.inlay.testkit.internal.component.Calls;
 import java.io.IOException;
 import java.io.InputStream;
 import java.lang.management.ManagementFactory;

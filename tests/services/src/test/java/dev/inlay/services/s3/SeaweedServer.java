@@ -1,10 +1,10 @@
 package dev.inlay.services.s3;
 
 import dev.inlay.testkit.binding.Restart;
+import dev.inlay.testkit.internal.redis.TestCertificate;
 import dev.inlay.testkit.internal.server.ServerPrograms;
 import dev.inlay.testkit.process.ChildProcess;
 import dev.inlay.testkit.process.FreePorts;
-import dev.inlay.testkit.redis.TestCertificate;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.HttpURLConnection;

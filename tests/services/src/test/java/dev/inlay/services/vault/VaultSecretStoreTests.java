@@ -1,8 +1,8 @@
 package dev.inlay.services.vault;
 
-import static dev.inlay.testkit.component.Calls.await;
-import static dev.inlay.testkit.component.Calls.failureOf;
-import static dev.inlay.testkit.component.Calls.result;
+import static dev.inlay.testkit.internal.component.Calls.await;
+import static dev.inlay.testkit.internal.component.Calls.failureOf;
+import static dev.inlay.testkit.internal.component.Calls.result;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -12,7 +12,7 @@ import dev.inlay.RuntimeOptions;
 import dev.inlay.component.InvalidComponentException;
 import dev.inlay.secret.SecretStore;
 import dev.inlay.testkit.component.TestManifest;
-import dev.inlay.testkit.redis.TestCertificate;
+import dev.inlay.testkit.internal.redis.TestCertificate;
 import dev.inlay.testkit.secret.SecretStoreKit;
 import io.netty.handler.ssl.SslContextBuilder;
 import java.io.ByteArrayInputStream;

@@ -9,7 +9,7 @@ import dev.inlay.internal.identity.KeyAlgorithm;
 import dev.inlay.internal.identity.Pem;
 import dev.inlay.internal.identity.SpiffeId;
 import dev.inlay.internal.identity.Svid;
-import dev.inlay.testkit.identity.TestAuthority;
+import dev.inlay.testkit.internal.identity.TestAuthority;
 import dev.inlay.testkit.internal.server.ServerPrograms;
 import dev.inlay.testkit.process.ChildProcess;
 import dev.inlay.testkit.process.FreePorts;

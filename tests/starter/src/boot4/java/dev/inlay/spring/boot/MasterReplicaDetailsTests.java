@@ -2,8 +2,8 @@ package dev.inlay.spring.boot;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.inlay.component.redis.RedisAddress;
-import dev.inlay.component.redis.RedisConnectionSettings;
+import dev.inlay.component.redis.internal.RedisAddress;
+import dev.inlay.component.redis.internal.RedisConnectionSettings;
 import dev.inlay.spring.internal.boot.InlayRedisConnectionDetailsAutoConfiguration;
 import java.util.List;
 import org.junit.jupiter.api.Test;

@@ -4,7 +4,7 @@ import dev.inlay.codec.JsonCodec;
 import dev.inlay.internal.boot.RuntimeBuilder;
 import dev.inlay.internal.peer.ServiceAddresses;
 import dev.inlay.spring.InlayRuntimeCustomizer;
-import dev.inlay.testkit.wire.EchoApplication;
+import dev.inlay.testkit.internal.wire.EchoApplication;
 import java.nio.charset.StandardCharsets;
 import java.util.LinkedHashMap;
 import java.util.List;

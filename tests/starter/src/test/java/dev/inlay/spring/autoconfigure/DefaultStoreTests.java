@@ -5,11 +5,11 @@ import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
 import dev.inlay.InlayRuntime;
 import dev.inlay.component.ComponentStatus;
-import dev.inlay.component.redis.RedisAddress;
-import dev.inlay.component.redis.RedisConnectionSettings;
-import dev.inlay.component.redis.RedisConnectionSettings.Cluster;
-import dev.inlay.component.redis.RedisConnectionSettings.Login;
-import dev.inlay.component.redis.RedisConnectionSettings.Sentinel;
+import dev.inlay.component.redis.internal.RedisAddress;
+import dev.inlay.component.redis.internal.RedisConnectionSettings;
+import dev.inlay.component.redis.internal.RedisConnectionSettings.Cluster;
+import dev.inlay.component.redis.internal.RedisConnectionSettings.Login;
+import dev.inlay.component.redis.internal.RedisConnectionSettings.Sentinel;
 import dev.inlay.error.InlayException;
 import dev.inlay.lock.LockClient;
 import dev.inlay.pubsub.BlockingPublishClient;
@@ -19,9 +19,9 @@ import dev.inlay.spring.internal.boot.InlayRedisConnectionDetailsAutoConfigurati
 import dev.inlay.spring.internal.redis.InlayRedisAutoConfiguration;
 import dev.inlay.spring.internal.runtime.InlayAutoConfiguration;
 import dev.inlay.state.StateClient;
+import dev.inlay.testkit.internal.redis.TestCertificate;
 import dev.inlay.testkit.process.FreePorts;
 import dev.inlay.testkit.redis.EmbeddedRedis;
-import dev.inlay.testkit.redis.TestCertificate;
 import io.lettuce.core.metrics.CommandLatencyRecorder;
 import io.lettuce.core.protocol.ProtocolKeyword;
 import java.net.SocketAddress;

@@ -15,7 +15,7 @@ import dev.inlay.spring.internal.boot.InlayHealthAutoConfiguration;
 import dev.inlay.spring.internal.kubernetes.InlayKubernetesAutoConfiguration;
 import dev.inlay.spring.internal.runtime.InlayAutoConfiguration;
 import dev.inlay.state.StateClient;
-import dev.inlay.testkit.controlplane.FakeControlPlane;
+import dev.inlay.testkit.internal.controlplane.FakeControlPlane;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;

@@ -3,11 +3,11 @@ package dev.inlay.spring.autoconfigure;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import dev.inlay.component.redis.RedisAddress;
-import dev.inlay.component.redis.RedisConnectionSettings;
-import dev.inlay.component.redis.RedisConnectionSettings.Cluster;
-import dev.inlay.component.redis.RedisConnectionSettings.Login;
-import dev.inlay.component.redis.RedisConnectionSettings.Sentinel;
+import dev.inlay.component.redis.internal.RedisAddress;
+import dev.inlay.component.redis.internal.RedisConnectionSettings;
+import dev.inlay.component.redis.internal.RedisConnectionSettings.Cluster;
+import dev.inlay.component.redis.internal.RedisConnectionSettings.Login;
+import dev.inlay.component.redis.internal.RedisConnectionSettings.Sentinel;
 import dev.inlay.spring.internal.redis.InlayRedisAutoConfiguration;
 import dev.inlay.spring.internal.redis.RedisConnectionProperties;
 import dev.inlay.spring.internal.runtime.InlayAutoConfiguration;

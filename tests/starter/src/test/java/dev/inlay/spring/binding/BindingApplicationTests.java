@@ -11,7 +11,7 @@ import dev.inlay.component.Component;
 import dev.inlay.component.ComponentContext;
 import dev.inlay.component.ComponentFactory;
 import dev.inlay.component.MetadataField;
-import dev.inlay.spring.method.InvalidMethodException;
+import dev.inlay.spring.internal.method.InvalidBeanMethodException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -166,7 +166,7 @@ class BindingApplicationTests {
                         Listener.class,
                         "listened=odrers",
                         "inlay.components.orders.type=bindings.queue"))
-                .isInstanceOf(InvalidMethodException.class)
+                .isInstanceOf(InvalidBeanMethodException.class)
                 .hasMessageContainingAll("Listener.received", "no such component as 'odrers'", "orders");
     }
 
@@ -177,7 +177,7 @@ class BindingApplicationTests {
                         Listener.class,
                         "inlay.components.files.type=bindings.localstorage",
                         "inlay.components.files.metadata.rootPath=" + folder))
-                .isInstanceOf(InvalidMethodException.class)
+                .isInstanceOf(InvalidBeanMethodException.class)
                 .hasMessageContaining("bindings.localstorage is an output binding");
     }
 }

@@ -6,7 +6,7 @@ import static org.awaitility.Awaitility.await;
 import dev.inlay.job.JobClient;
 import dev.inlay.job.JobOptions;
 import dev.inlay.spring.apps.ApplicationLauncher;
-import dev.inlay.testkit.controlplane.FakePlacement;
+import dev.inlay.testkit.internal.controlplane.FakePlacement;
 import java.io.IOException;
 import java.net.URI;
 import java.net.http.HttpClient;

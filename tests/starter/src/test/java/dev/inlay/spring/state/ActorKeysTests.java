@@ -1,6 +1,5 @@
 package dev.inlay.spring.state;
 
-import dev.inlay.internal.boot.ManagedRuntime;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -9,13 +8,14 @@ import static org.awaitility.Awaitility.await;
 import dev.inlay.RuntimeOptions;
 import dev.inlay.actor.ActorKey;
 import dev.inlay.component.InvalidManifestException;
-import dev.inlay.component.local.secret.FileSecretStoreFactory;
-import dev.inlay.component.sqlite.SqliteStateStoreFactory;
+import dev.inlay.component.local.internal.secret.FileSecretStoreFactory;
+import dev.inlay.component.sqlite.internal.SqliteStateStoreFactory;
 import dev.inlay.error.ActorError;
 import dev.inlay.error.InlayException;
 import dev.inlay.internal.actor.RawActorClient;
 import dev.inlay.internal.actor.RawActorClient.StateChange;
 import dev.inlay.internal.app.AppHealth;
+import dev.inlay.internal.boot.ManagedRuntime;
 import dev.inlay.internal.boot.RuntimeBuilder;
 import dev.inlay.internal.schedule.JobData;
 import dev.inlay.internal.schedule.JobKey;

@@ -10,7 +10,7 @@ import dev.inlay.pubsub.DropEventException;
 import dev.inlay.pubsub.PublishClient;
 import dev.inlay.pubsub.PublishOptions;
 import dev.inlay.pubsub.Topic;
-import dev.inlay.spring.method.InvalidMethodException;
+import dev.inlay.spring.internal.method.InvalidBeanMethodException;
 import dev.inlay.spring.test.TestEvents;
 import io.micrometer.observation.Observation;
 import io.micrometer.observation.ObservationRegistry;
@@ -282,7 +282,7 @@ class TopicMethodTests {
     @ParameterizedTest
     @ValueSource(classes = {Twice.class, InvalidMatch.class, TwoParameters.class, NoList.class, EndpointWithList.class})
     void invalidMethodsAreRejectedAtTheStart(Class<?> bean) {
-        assertThatExceptionOfType(InvalidMethodException.class)
+        assertThatExceptionOfType(InvalidBeanMethodException.class)
                 .isThrownBy(() -> start(bean).close())
                 .withMessageStartingWith("the method " + bean.getSimpleName() + ".")
                 .withMessageContaining("expected: ");

@@ -1,7 +1,7 @@
 package dev.inlay.component.postgres.internal;
 
 import dev.inlay.component.InvalidComponentException;
-import dev.inlay.internal.error.ErrorMessages;
+import dev.inlay.internal.support.ErrorMessages;
 import java.io.FileNotFoundException;
 import java.io.IOException;
 import java.io.InputStream;

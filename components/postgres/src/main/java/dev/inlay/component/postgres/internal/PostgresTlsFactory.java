@@ -1,15 +1,9 @@
 package dev.inlay.component.postgres.internal;
 
-import dev.inlay.internal.identity.PemManagers;
-import org.postgresql.ssl.NonValidatingFactory;
-import org.jspecify.annotations.Nullable;
-import java.security.PrivateKey;
-import javax.net.ssl.TrustManager;
-import javax.net.ssl.KeyManager;
-import javax.net.ssl.SSLContext;
-import dev.inlay.internal.error.ErrorMessages;
 import dev.inlay.internal.file.TextFiles;
 import dev.inlay.internal.identity.Pem;
+import dev.inlay.internal.identity.PemManagers;
+import dev.inlay.internal.support.ErrorMessages;
 import java.io.IOException;
 import java.io.InputStream;
 import java.net.InetAddress;
@@ -18,15 +12,21 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
 import java.security.KeyStore;
+import java.security.PrivateKey;
 import java.security.cert.X509Certificate;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Properties;
+import javax.net.ssl.KeyManager;
+import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLParameters;
 import javax.net.ssl.SSLSocket;
 import javax.net.ssl.SSLSocketFactory;
+import javax.net.ssl.TrustManager;
 import javax.net.ssl.TrustManagerFactory;
 import javax.net.ssl.X509TrustManager;
+import org.jspecify.annotations.Nullable;
+import org.postgresql.ssl.NonValidatingFactory;
 
 /**
  * TLS with the parameters and files of libpq. The driver's own factory reads few formats of keys, and does not know the JVM's

@@ -2,9 +2,6 @@ package dev.inlay.component.postgres.internal;
 
 import dev.inlay.component.ComponentFactory;
 import dev.inlay.component.ComponentFactorySource;
-import dev.inlay.component.postgres.PostgresBindingFactory;
-import dev.inlay.component.postgres.PostgresConfigurationStoreFactory;
-import dev.inlay.component.postgres.PostgresStateStoreFactory;
 import java.util.Locale;
 import org.jspecify.annotations.Nullable;
 

@@ -1,7 +1,5 @@
 package dev.inlay.component.sqlite.internal;
 
-import dev.inlay.component.sqlite.SqliteDatabase;
-import dev.inlay.component.sqlite.SqliteFailures;
 import dev.inlay.internal.concurrent.Batcher;
 import dev.inlay.internal.concurrent.RolledBackException;
 import dev.inlay.internal.sql.Session;

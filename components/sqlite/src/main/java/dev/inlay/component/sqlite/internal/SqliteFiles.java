@@ -1,6 +1,5 @@
 package dev.inlay.component.sqlite.internal;
 
-import dev.inlay.component.sqlite.SqliteAddress;
 import dev.inlay.internal.jni.SqliteLibrary;
 import dev.inlay.internal.sql.Session;
 import java.nio.file.Path;

@@ -4,7 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.inlay.dashboard.internal.instance.RuntimeApi.Answer;
-import dev.inlay.internal.message.PercentEncoding;
+import dev.inlay.internal.support.PercentEncoding;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.Set;

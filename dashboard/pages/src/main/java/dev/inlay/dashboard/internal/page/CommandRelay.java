@@ -1,10 +1,10 @@
 package dev.inlay.dashboard.internal.page;
 
+import dev.inlay.dashboard.internal.instance.HttpVerb;
 import dev.inlay.dashboard.internal.instance.RuntimeApi;
 import dev.inlay.dashboard.internal.instance.RuntimeTransport;
 import dev.inlay.dashboard.internal.viewer.Access;
-import dev.inlay.internal.error.ErrorMessages;
-import dev.inlay.dashboard.internal.instance.HttpVerb;
+import dev.inlay.internal.support.ErrorMessages;
 import java.net.InetSocketAddress;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;

@@ -1,7 +1,7 @@
 package dev.inlay.dashboard.internal.page;
 
 import dev.inlay.dashboard.internal.instance.RuntimeApiException;
-import dev.inlay.internal.error.ErrorMessages;
+import dev.inlay.internal.support.ErrorMessages;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.CopyOnWriteArrayList;

@@ -1,10 +1,10 @@
 package dev.inlay.dashboard.internal.page;
 
+import dev.inlay.dashboard.internal.instance.HttpVerb;
 import dev.inlay.dashboard.internal.viewer.Access;
 import dev.inlay.dashboard.internal.viewer.ViewerSecrets;
-import dev.inlay.internal.error.ErrorMessages;
+import dev.inlay.internal.support.ErrorMessages;
 import dev.inlay.time.TimeSource;
-import dev.inlay.dashboard.internal.instance.HttpVerb;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;

@@ -1,7 +1,7 @@
 package dev.inlay.internal.network.api.grpc;
 
 import com.google.protobuf.Empty;
-import dev.inlay.internal.time.Durations;
+import dev.inlay.internal.support.Durations;
 import dev.inlay.metadata.MetadataClient;
 import dev.inlay.metadata.RuntimeMetadata;
 import dev.inlay.protocol.internal.api.DaprMetadataProtos.AppConnectionHealthProperties;

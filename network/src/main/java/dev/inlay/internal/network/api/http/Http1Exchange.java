@@ -1,10 +1,10 @@
 package dev.inlay.internal.network.api.http;
 
-import dev.inlay.internal.error.ErrorMessages;
 import dev.inlay.internal.memory.Reservation;
 import dev.inlay.internal.network.app.InboundBody;
 import dev.inlay.internal.network.app.Loops;
 import dev.inlay.internal.network.app.OutboundBody;
+import dev.inlay.internal.support.ErrorMessages;
 import dev.inlay.message.InvokeResponse;
 import dev.inlay.message.MessageBody;
 import io.netty.buffer.Unpooled;

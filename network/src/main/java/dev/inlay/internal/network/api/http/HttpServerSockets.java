@@ -1,7 +1,7 @@
 package dev.inlay.internal.network.api.http;
 
 import dev.inlay.error.AddressUnavailableException;
-import dev.inlay.internal.time.DetachedThreads;
+import dev.inlay.internal.support.DetachedThreads;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelOption;
 import io.netty.channel.group.ChannelGroup;

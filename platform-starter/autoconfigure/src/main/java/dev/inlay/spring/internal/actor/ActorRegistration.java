@@ -7,7 +7,7 @@ import dev.inlay.internal.actor.ActorType;
 import dev.inlay.internal.actor.RawActorClient;
 import dev.inlay.internal.actor.typed.ActorBeans;
 import dev.inlay.internal.actor.typed.ActorClass;
-import dev.inlay.internal.time.DetachedThreads;
+import dev.inlay.internal.support.DetachedThreads;
 import dev.inlay.internal.time.ElasticScheduler;
 import dev.inlay.spring.InlayProperties;
 import dev.inlay.spring.internal.TestSlices;

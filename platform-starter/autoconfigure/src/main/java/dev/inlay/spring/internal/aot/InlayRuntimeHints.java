@@ -29,7 +29,7 @@ final class InlayRuntimeHints implements RuntimeHintsRegistrar {
             "db/inlay/postgresql/*.sql",
             "dev/inlay/internal/component/*.txt",
             "dev/inlay/component/postgres/*.sql",
-            "dev/inlay/component/redis/*.lua");
+            "dev/inlay/component/redis/internal/*.lua");
 
     @Override
     public void registerHints(RuntimeHints hints, @Nullable ClassLoader classes) {

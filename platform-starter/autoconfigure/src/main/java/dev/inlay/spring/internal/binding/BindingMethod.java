@@ -3,7 +3,6 @@ package dev.inlay.spring.internal.binding;
 import dev.inlay.binding.Binding;
 import dev.inlay.codec.CodecException;
 import dev.inlay.codec.JsonCodec;
-import dev.inlay.internal.binding.BindingData;
 import dev.inlay.internal.binding.BindingRegistry;
 import dev.inlay.internal.contract.ContractReader;
 import dev.inlay.internal.contract.Contracts;
@@ -12,14 +11,15 @@ import dev.inlay.internal.contract.NotUnderstoodException;
 import dev.inlay.internal.contract.WorkKind;
 import dev.inlay.internal.deadletter.UndeliverableException;
 import dev.inlay.internal.delivery.HandBackException;
-import dev.inlay.internal.error.ErrorMessages;
 import dev.inlay.internal.json.GuardedCodec;
+import dev.inlay.internal.support.BindingData;
+import dev.inlay.internal.support.ErrorMessages;
 import dev.inlay.message.MessageHeaders;
 import dev.inlay.pubsub.DropEventException;
 import dev.inlay.spring.internal.call.BeanInvoker;
 import dev.inlay.spring.internal.method.BeanMethod;
+import dev.inlay.spring.internal.method.InvalidBeanMethodException;
 import dev.inlay.spring.internal.topic.DataValidation;
-import dev.inlay.spring.method.InvalidMethodException;
 import java.lang.reflect.Type;
 import java.util.List;
 import java.util.Map;
@@ -47,13 +47,13 @@ final class BindingMethod implements BindingRegistry.Handler {
     private final Contracts contracts;
     private final ContractReader reader;
 
-    /** @throws InvalidMethodException if a parameter is for nothing that an event has */
+    /** @throws InvalidBeanMethodException if a parameter is for nothing that an event has */
     BindingMethod(String binding, BeanMethod method, BeanFactory beans, Contracts contracts) {
         List<Type> forData = method.parameters().stream()
                 .filter(type -> type != MessageHeaders.class)
                 .toList();
         if (forData.size() > 1) {
-            throw new InvalidMethodException(
+            throw new InvalidBeanMethodException(
                     method,
                     Binding.class,
                     "has " + forData.size()

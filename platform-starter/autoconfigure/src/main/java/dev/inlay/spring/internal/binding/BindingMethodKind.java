@@ -5,8 +5,8 @@ import dev.inlay.binding.Binding;
 import dev.inlay.internal.binding.BindingRegistry;
 import dev.inlay.internal.contract.Contracts;
 import dev.inlay.spring.internal.method.BeanMethod;
+import dev.inlay.spring.internal.method.InvalidBeanMethodException;
 import dev.inlay.spring.internal.method.MethodKind;
-import dev.inlay.spring.method.InvalidMethodException;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
@@ -47,8 +47,8 @@ public final class BindingMethodKind implements MethodKind<Binding>, Application
         }
     }
 
-    private static InvalidMethodException invalid(BeanMethod method, String problem) {
-        return new InvalidMethodException(method, Binding.class, problem);
+    private static InvalidBeanMethodException invalid(BeanMethod method, String problem) {
+        return new InvalidBeanMethodException(method, Binding.class, problem);
     }
 
     @Override

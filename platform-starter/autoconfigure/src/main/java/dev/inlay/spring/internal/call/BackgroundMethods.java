@@ -12,7 +12,7 @@ import dev.inlay.internal.call.RunSupervisor;
 import dev.inlay.internal.call.StoredContext;
 import dev.inlay.internal.call.WorkAdmission;
 import dev.inlay.internal.call.WorkerLimit;
-import dev.inlay.internal.time.BlockingCalls;
+import dev.inlay.internal.support.BlockingCalls;
 import dev.inlay.internal.time.CallerContext;
 import dev.inlay.internal.workflow.LazyWorkflows;
 import dev.inlay.internal.workflow.typed.activity.SideStore;

@@ -1,7 +1,7 @@
 package dev.inlay.spring.internal.call;
 
 import dev.inlay.internal.call.RunSupervisor;
-import dev.inlay.internal.time.Durations;
+import dev.inlay.internal.support.Durations;
 import dev.inlay.spring.internal.lifecycle.LifecyclePhases;
 import dev.inlay.time.TimeSource;
 import java.time.Duration;

@@ -9,7 +9,7 @@ import dev.inlay.internal.call.RunAbortedException;
 import dev.inlay.internal.call.RunSupervisor;
 import dev.inlay.internal.call.SupervisedRun;
 import dev.inlay.internal.delivery.HandBackException;
-import dev.inlay.internal.error.ErrorMessages;
+import dev.inlay.internal.support.ErrorMessages;
 import dev.inlay.internal.time.CallerContext;
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Method;

@@ -1,7 +1,7 @@
 package dev.inlay.spring.internal.call;
 
 import dev.inlay.internal.call.AnnotationReader;
-import dev.inlay.internal.error.ErrorMessages;
+import dev.inlay.internal.support.ErrorMessages;
 import java.lang.annotation.Annotation;
 import java.lang.reflect.Method;
 import java.util.Objects;

@@ -1,12 +1,11 @@
 package dev.inlay.spring.internal.cluster;
 
-import dev.inlay.spring.internal.modules.ModuleCheck;
 import dev.inlay.InlayRuntime;
 import dev.inlay.component.AppIdentity;
 import dev.inlay.component.ComponentFactory;
 import dev.inlay.component.ComponentManifest;
 import dev.inlay.component.InvalidComponentException;
-import dev.inlay.component.redis.RedisConnectionSettings;
+import dev.inlay.component.redis.internal.RedisConnectionSettings;
 import dev.inlay.internal.boot.RuntimeBuilder;
 import dev.inlay.internal.cluster.ClusterSettings;
 import dev.inlay.internal.cluster.move.DataLocationException;
@@ -16,6 +15,7 @@ import dev.inlay.internal.state.InProcessStores;
 import dev.inlay.spring.InlayProperties;
 import dev.inlay.spring.InlayProperties.Cluster.FormerStore;
 import dev.inlay.spring.InlayProperties.Cluster.Store;
+import dev.inlay.spring.internal.modules.ModuleCheck;
 import dev.inlay.spring.internal.runtime.RuntimePropertiesMapper;
 import dev.inlay.spring.internal.store.ApplicationMySql;
 import dev.inlay.spring.internal.store.ApplicationPostgres;

@@ -3,7 +3,7 @@ package dev.inlay.spring.internal.data;
 import dev.inlay.InlayRuntime;
 import dev.inlay.codec.TypeRef;
 import dev.inlay.internal.state.RawStateClient;
-import dev.inlay.internal.time.BlockingCalls;
+import dev.inlay.internal.support.BlockingCalls;
 import dev.inlay.state.Consistency;
 import dev.inlay.state.StateClient;
 import dev.inlay.state.StateEntry;

@@ -1,13 +1,13 @@
 package dev.inlay.spring.internal.datasource;
 
 import dev.inlay.component.InvalidComponentException;
-import dev.inlay.internal.error.ErrorMessages;
 import dev.inlay.internal.sql.ConnectionSource;
 import dev.inlay.internal.sql.ConnectionSource.Login;
 import dev.inlay.internal.sql.JdbcUrl;
 import dev.inlay.internal.sql.Row;
 import dev.inlay.internal.sql.Session;
 import dev.inlay.internal.sql.SqlProduct;
+import dev.inlay.internal.support.ErrorMessages;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.sql.SQLTransientException;

@@ -1,9 +1,9 @@
 package dev.inlay.spring.internal.datasource;
 
 import dev.inlay.component.InvalidComponentException;
-import dev.inlay.internal.error.ErrorMessages;
 import dev.inlay.internal.sql.ConnectionSource;
 import dev.inlay.internal.sql.SqlProduct;
+import dev.inlay.internal.support.ErrorMessages;
 import dev.inlay.spring.InlayDataSource;
 import java.util.Arrays;
 import java.util.Comparator;

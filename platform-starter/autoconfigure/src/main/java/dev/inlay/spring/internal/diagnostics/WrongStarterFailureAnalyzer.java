@@ -1,6 +1,6 @@
 package dev.inlay.spring.internal.diagnostics;
 
-import dev.inlay.spring.WrongStarterException;
+import dev.inlay.spring.internal.start.WrongStarterException;
 import org.springframework.boot.diagnostics.AbstractFailureAnalyzer;
 import org.springframework.boot.diagnostics.FailureAnalysis;
 

@@ -5,7 +5,7 @@ import dev.inlay.configuration.ConfigurationStore;
 import dev.inlay.error.InlayException;
 import dev.inlay.error.SecretError;
 import dev.inlay.internal.boot.StandaloneStore;
-import dev.inlay.internal.error.ErrorMessages;
+import dev.inlay.internal.support.ErrorMessages;
 import dev.inlay.secret.SecretClient;
 import dev.inlay.secret.SecretStore;
 import dev.inlay.spring.internal.runtime.EarlyRuntimeSettings;

@@ -7,7 +7,7 @@ import dev.inlay.configuration.BlockingConfigurationClient;
 import dev.inlay.configuration.ConfigurationClient;
 import dev.inlay.configuration.ConfigurationItem;
 import dev.inlay.error.InlayException;
-import dev.inlay.internal.error.ErrorMessages;
+import dev.inlay.internal.support.ErrorMessages;
 import dev.inlay.internal.time.Sessions;
 import dev.inlay.spring.InlayRuntimeCustomizer;
 import dev.inlay.spring.configuration.ConfigurationChangedEvent;

@@ -1,7 +1,7 @@
 package dev.inlay.spring.internal.imports;
 
 import dev.inlay.configuration.ConfigurationItem;
-import dev.inlay.internal.message.PercentEncoding;
+import dev.inlay.internal.support.PercentEncoding;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.HashMap;

@@ -1,9 +1,9 @@
 package dev.inlay.spring.internal.inbox;
 
 import dev.inlay.internal.deadletter.DeadLetterMetadata;
-import dev.inlay.internal.error.ErrorMessages;
 import dev.inlay.internal.format.NewerFormatException;
 import dev.inlay.internal.sql.SqlProduct;
+import dev.inlay.internal.support.ErrorMessages;
 import dev.inlay.internal.text.Sha256;
 import dev.inlay.pubsub.CloudEvent;
 import dev.inlay.spring.internal.transaction.CallerTransaction;

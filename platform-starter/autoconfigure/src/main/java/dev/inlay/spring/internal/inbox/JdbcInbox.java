@@ -1,11 +1,11 @@
 package dev.inlay.spring.internal.inbox;
 
-import dev.inlay.internal.time.BlockingCalls;
+import dev.inlay.internal.support.BlockingCalls;
 import dev.inlay.pubsub.CloudEvent;
 import dev.inlay.spring.internal.transaction.ThreadTransaction;
+import dev.inlay.spring.outbox.Inbox;
 import java.util.List;
 import reactor.core.publisher.Mono;
-import dev.inlay.spring.outbox.Inbox;
 
 /** @param tables one table in each database, of which the one in the caller's transaction is used */
 public record JdbcInbox(List<InboxTable> tables) implements Inbox {

@@ -1,6 +1,6 @@
 package dev.inlay.spring.internal.invoke;
 
-import dev.inlay.internal.failure.CallerErrors;
+import dev.inlay.internal.support.CallerErrors;
 import dev.inlay.invoke.InvokeClient;
 import dev.inlay.message.InvokeRequest;
 import dev.inlay.message.InvokeResponse;

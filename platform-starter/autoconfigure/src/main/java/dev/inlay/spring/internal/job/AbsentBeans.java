@@ -6,15 +6,15 @@ import dev.inlay.internal.call.Invocation;
 import dev.inlay.internal.call.MethodInvoker;
 import dev.inlay.internal.contract.Contracts;
 import dev.inlay.internal.contract.WorkKind;
-import dev.inlay.internal.error.ErrorMessages;
 import dev.inlay.internal.job.run.JobDefinition;
 import dev.inlay.internal.job.run.JobPolicy;
 import dev.inlay.internal.job.run.JobRegistry;
+import dev.inlay.internal.support.ErrorMessages;
 import dev.inlay.internal.workflow.LazyWorkflows;
 import dev.inlay.internal.workflow.typed.declaration.Values;
 import dev.inlay.spring.InlayProperties;
 import dev.inlay.spring.internal.job.ProxyRecorder.Target;
-import dev.inlay.spring.method.InvalidMethodException;
+import dev.inlay.spring.internal.method.InvalidBeanMethodException;
 import java.lang.reflect.Method;
 import java.lang.reflect.Modifier;
 import java.util.List;
@@ -65,7 +65,7 @@ record AbsentBeans(
                 AnnotatedJob job = choice.select(type, called, candidates);
                 return target(job, names.of(job));
             };
-        } catch (InvalidMethodException e) {
+        } catch (InvalidBeanMethodException e) {
             throw new IllegalArgumentException(ErrorMessages.of(e), e);
         }
     }
@@ -85,7 +85,7 @@ record AbsentBeans(
             JobRegistration.checkDurableName(name, job);
             arguments = TaskArguments.of(job, json);
             policy = JobRegistration.policyOfDurable(job, expressions);
-        } catch (IllegalArgumentException | InvalidMethodException e) {
+        } catch (IllegalArgumentException | InvalidBeanMethodException e) {
             throw new IllegalArgumentException(
                     "the method " + job.method() + " cannot be enqueued: " + ErrorMessages.of(e), e);
         }

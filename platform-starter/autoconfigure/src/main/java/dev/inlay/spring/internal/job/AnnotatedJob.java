@@ -3,7 +3,7 @@ package dev.inlay.spring.internal.job;
 import dev.inlay.job.Durable;
 import dev.inlay.job.Job;
 import dev.inlay.spring.internal.method.BeanMethod;
-import dev.inlay.spring.method.InvalidMethodException;
+import dev.inlay.spring.internal.method.InvalidBeanMethodException;
 import java.lang.annotation.Annotation;
 import java.util.List;
 import java.util.Set;
@@ -39,7 +39,7 @@ record AnnotatedJob(BeanMethod method, Annotation annotation) {
         return AnnotatedElementUtils.getMergedRepeatableAnnotations(method.method(), Scheduled.class, Schedules.class);
     }
 
-    InvalidMethodException invalid(String problem) {
-        return new InvalidMethodException(method, annotation.annotationType(), problem);
+    InvalidBeanMethodException invalid(String problem) {
+        return new InvalidBeanMethodException(method, annotation.annotationType(), problem);
     }
 }

@@ -2,8 +2,8 @@ package dev.inlay.spring.internal.job;
 
 import dev.inlay.internal.call.AnnotationReader;
 import dev.inlay.internal.schedule.CronDifference;
-import dev.inlay.internal.schedule.ScheduleSyntax;
 import dev.inlay.internal.schedule.TriggerTimes;
+import dev.inlay.internal.support.ScheduleSyntax;
 import dev.inlay.job.Job;
 import dev.inlay.job.JobOptions;
 import dev.inlay.spring.internal.call.SpringAnnotations;

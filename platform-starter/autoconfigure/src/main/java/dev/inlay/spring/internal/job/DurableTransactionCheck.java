@@ -3,7 +3,7 @@ package dev.inlay.spring.internal.job;
 import dev.inlay.InlayRuntime;
 import dev.inlay.internal.job.client.JobChanges;
 import dev.inlay.internal.job.model.TaskTable;
-import dev.inlay.internal.time.BlockingCalls;
+import dev.inlay.internal.support.BlockingCalls;
 import dev.inlay.spring.internal.call.DurableTransactions;
 import dev.inlay.spring.internal.call.JobTransaction;
 import dev.inlay.spring.internal.transaction.ConnectionPools;

@@ -2,10 +2,10 @@ package dev.inlay.spring.internal.job;
 
 import dev.inlay.internal.concurrent.Limiter;
 import dev.inlay.internal.concurrent.QueueLimit;
-import dev.inlay.internal.error.ErrorMessages;
 import dev.inlay.internal.format.NewerFormatException;
 import dev.inlay.internal.job.client.JobChanges;
 import dev.inlay.internal.job.client.JobOutbox;
+import dev.inlay.internal.support.ErrorMessages;
 import dev.inlay.pubsub.PublishRequest;
 import dev.inlay.spring.internal.outbox.OutboxRelay;
 import dev.inlay.spring.internal.outbox.OutboxTable;

@@ -4,7 +4,7 @@ import dev.inlay.codec.JsonCodec;
 import dev.inlay.job.Job;
 import dev.inlay.job.JobName;
 import dev.inlay.spring.internal.method.BeanMethod;
-import dev.inlay.spring.method.InvalidMethodException;
+import dev.inlay.spring.internal.method.InvalidBeanMethodException;
 import java.lang.reflect.Type;
 import org.jspecify.annotations.Nullable;
 import org.springframework.core.GenericTypeResolver;
@@ -19,7 +19,7 @@ import org.springframework.core.annotation.AnnotatedMethod;
  */
 record JobMethod(BeanMethod method, int nameIndex, int dataIndex) {
 
-    /** @throws InvalidMethodException if there is nothing to give to a parameter */
+    /** @throws InvalidBeanMethodException if there is nothing to give to a parameter */
     static JobMethod of(BeanMethod method) {
         // Also finds annotations on the parameters of an interface.
         MethodParameter[] parameters = new AnnotatedMethod(method.method()).getMethodParameters();
@@ -29,7 +29,7 @@ record JobMethod(BeanMethod method, int nameIndex, int dataIndex) {
         for (int i = 0; i < count; i++) {
             boolean isName = parameters[i].hasParameterAnnotation(JobName.class);
             if ((isName ? name : data) >= 0) {
-                throw new InvalidMethodException(
+                throw new InvalidBeanMethodException(
                         method,
                         Job.class,
                         "has " + count
@@ -39,7 +39,7 @@ record JobMethod(BeanMethod method, int nameIndex, int dataIndex) {
             } else if (parameters[i].getParameterType() == String.class) {
                 name = i;
             } else {
-                throw new InvalidMethodException(
+                throw new InvalidBeanMethodException(
                         method,
                         Job.class,
                         "has @JobName on a parameter of the type "

@@ -5,11 +5,11 @@ import dev.inlay.codec.JsonCodec;
 import dev.inlay.internal.block.BlockContext;
 import dev.inlay.internal.call.MethodInvoker;
 import dev.inlay.internal.contract.Contracts;
-import dev.inlay.internal.error.ErrorMessages;
 import dev.inlay.internal.job.control.JobInspection;
 import dev.inlay.internal.job.run.JobDefinition;
 import dev.inlay.internal.job.run.JobPolicy;
 import dev.inlay.internal.job.run.JobRegistry;
+import dev.inlay.internal.support.ErrorMessages;
 import dev.inlay.internal.workflow.LazyWorkflows;
 import dev.inlay.internal.workflow.typed.declaration.Values;
 import dev.inlay.job.Durable;
@@ -20,7 +20,7 @@ import dev.inlay.spring.InlayProperties;
 import dev.inlay.spring.JobProperties;
 import dev.inlay.spring.internal.call.BeanInvoker;
 import dev.inlay.spring.internal.call.DurableTransactions;
-import dev.inlay.spring.method.InvalidMethodException;
+import dev.inlay.spring.internal.method.InvalidBeanMethodException;
 import dev.inlay.time.TimeSource;
 import io.micrometer.core.instrument.MeterRegistry;
 import java.lang.reflect.Modifier;
@@ -147,7 +147,7 @@ final class JobRegistration {
         }
     }
 
-    private static InvalidMethodException formerNameInUse(String name, AnnotatedJob renamed, AnnotatedJob other) {
+    private static InvalidBeanMethodException formerNameInUse(String name, AnnotatedJob renamed, AnnotatedJob other) {
         return renamed.invalid("has the former name '" + name + "', which "
                 + other.method().signature() + " also has (expected: one method for the stored work of each name)");
     }

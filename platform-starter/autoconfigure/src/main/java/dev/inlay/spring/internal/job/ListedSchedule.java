@@ -1,6 +1,6 @@
 package dev.inlay.spring.internal.job;
 
-import dev.inlay.internal.error.ErrorMessages;
+import dev.inlay.internal.support.ErrorMessages;
 import dev.inlay.job.JobClient;
 import dev.inlay.job.JobRun;
 import dev.inlay.job.JobStatus;

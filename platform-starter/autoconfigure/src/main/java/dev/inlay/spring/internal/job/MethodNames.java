@@ -1,10 +1,10 @@
 package dev.inlay.spring.internal.job;
 
-import dev.inlay.internal.error.ErrorMessages;
 import dev.inlay.internal.kotlin.KotlinMethods;
 import dev.inlay.internal.schedule.JobKey;
 import dev.inlay.internal.schedule.JobNames;
 import dev.inlay.internal.schedule.JobTarget;
+import dev.inlay.internal.support.ErrorMessages;
 import dev.inlay.job.Job;
 import java.lang.reflect.Method;
 import java.util.HashMap;

@@ -1,8 +1,8 @@
 package dev.inlay.spring.internal.job;
 
 import dev.inlay.internal.concurrent.RateLimit;
-import dev.inlay.internal.error.ErrorMessages;
 import dev.inlay.internal.job.control.JobInspection;
+import dev.inlay.internal.support.ErrorMessages;
 import dev.inlay.job.JobClient;
 import dev.inlay.job.JobMethodStatus;
 import dev.inlay.time.TimeSource;

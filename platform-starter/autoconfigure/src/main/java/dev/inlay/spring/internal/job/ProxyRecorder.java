@@ -1,8 +1,8 @@
 package dev.inlay.spring.internal.job;
 
-import dev.inlay.internal.error.ErrorMessages;
 import dev.inlay.internal.job.run.JobDefinition;
 import dev.inlay.internal.job.run.TaskRecorder;
+import dev.inlay.internal.support.ErrorMessages;
 import dev.inlay.job.TaskCall;
 import dev.inlay.spring.internal.workflow.ClassProxies;
 import java.lang.reflect.Method;

@@ -1,7 +1,7 @@
 package dev.inlay.spring.internal.job;
 
 import dev.inlay.internal.schedule.TriggerTimes;
-import dev.inlay.internal.time.Durations;
+import dev.inlay.internal.support.Durations;
 import dev.inlay.job.JobClient;
 import dev.inlay.job.JobOptions;
 import dev.inlay.time.TimeSource;

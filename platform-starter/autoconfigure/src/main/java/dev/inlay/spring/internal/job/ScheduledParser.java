@@ -1,6 +1,6 @@
 package dev.inlay.spring.internal.job;
 
-import dev.inlay.internal.error.ErrorMessages;
+import dev.inlay.internal.support.ErrorMessages;
 import java.lang.reflect.Method;
 import org.jspecify.annotations.Nullable;
 import org.springframework.scheduling.annotation.Scheduled;

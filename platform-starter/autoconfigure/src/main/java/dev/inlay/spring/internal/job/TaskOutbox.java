@@ -1,8 +1,8 @@
 package dev.inlay.spring.internal.job;
 
-import dev.inlay.internal.error.ErrorMessages;
-import dev.inlay.internal.failure.CallerErrors;
 import dev.inlay.internal.job.client.JobChanges;
+import dev.inlay.internal.support.CallerErrors;
+import dev.inlay.internal.support.ErrorMessages;
 import dev.inlay.pubsub.PublishRequest;
 import dev.inlay.spring.internal.outbox.Outbox;
 import dev.inlay.spring.internal.outbox.OutboxRelay;

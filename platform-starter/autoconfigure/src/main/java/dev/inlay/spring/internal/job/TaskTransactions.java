@@ -1,9 +1,9 @@
 package dev.inlay.spring.internal.job;
 
-import dev.inlay.internal.failure.CallerErrors;
 import dev.inlay.internal.job.client.JobChanges;
 import dev.inlay.internal.job.client.TaskSink;
 import dev.inlay.internal.schedule.JobSpec;
+import dev.inlay.internal.support.CallerErrors;
 import dev.inlay.job.JobClient;
 import dev.inlay.pubsub.PublishRequest;
 import dev.inlay.spring.internal.LateLookup;

@@ -6,7 +6,6 @@ import dev.inlay.job.Durable;
 import dev.inlay.job.Job;
 import dev.inlay.spring.internal.call.BackgroundMethods;
 import dev.inlay.spring.internal.call.BeanInvoker;
-import dev.inlay.spring.method.InvalidMethodException;
 import java.lang.annotation.Annotation;
 import java.lang.reflect.Method;
 import java.lang.reflect.Type;
@@ -91,14 +90,14 @@ public final class BeanMethod {
      * The invoker, which the first call creates while the application starts.
      *
      * @param type of the invoker, which is internal and so cannot be part of this signature
-     * @throws InvalidMethodException if the proxy of the bean cannot intercept the method
+     * @throws InvalidBeanMethodException if the proxy of the bean cannot intercept the method
      */
     public synchronized <T> T invoker(Class<T> type) {
         if (invoker == null) {
             BackgroundMethods methods = BackgroundMethods.of(beans);
             Object existing = beans.containsSingleton(beanName) ? beans.getSingleton(beanName) : null;
             Class<?> exposed = Objects.requireNonNullElse(beans.getType(beanName, false), beanClass);
-            methods.check(exposed, method, problem -> new InvalidMethodException(this, annotation, problem));
+            methods.check(exposed, method, problem -> new InvalidBeanMethodException(this, annotation, problem));
             invoker = new BeanInvoker(methods.create(beanClass, method, existing, kind()), called, this::bean, threads);
         }
         return type.cast(invoker);

@@ -4,13 +4,12 @@ import dev.inlay.InlayRuntime;
 import dev.inlay.internal.app.AppHealth;
 import dev.inlay.internal.call.WorkAdmission;
 import dev.inlay.internal.kotlin.KotlinMethods;
-import dev.inlay.internal.time.DetachedThreads;
+import dev.inlay.internal.support.DetachedThreads;
 import dev.inlay.internal.time.ElasticScheduler;
 import dev.inlay.job.Durable;
 import dev.inlay.spring.internal.CreatedBeanTypes;
 import dev.inlay.spring.internal.MockClasses;
 import dev.inlay.spring.internal.VirtualThreads;
-import dev.inlay.spring.method.InvalidMethodException;
 import java.lang.annotation.Annotation;
 import java.lang.reflect.Method;
 import java.util.ArrayList;
@@ -157,7 +156,7 @@ public final class BeanMethodRegistrar
             BeanMethod called = new BeanMethod(method, invoked, bean, type, kind.annotation(), beans, threads());
             String problem = KotlinMethods.problem(method);
             if (problem != null) {
-                throw new InvalidMethodException(called, kind.annotation(), problem);
+                throw new InvalidBeanMethodException(called, kind.annotation(), problem);
             }
             kind.add(called, annotation);
         });

@@ -1,7 +1,6 @@
 package dev.inlay.spring.internal.method;
 
 import dev.inlay.InlayRuntime;
-import dev.inlay.spring.method.InvalidMethodException;
 import java.lang.annotation.Annotation;
 
 /**
@@ -13,7 +12,7 @@ public interface MethodKind<A extends Annotation> {
 
     Class<A> annotation();
 
-    /** @throws InvalidMethodException if the method cannot be called as the annotation says */
+    /** @throws InvalidBeanMethodException if the method cannot be called as the annotation says */
     void add(BeanMethod method, A annotation);
 
     /** Called after the last method, also if there is none. Fails if settings are for methods that do not exist. */

@@ -1,12 +1,12 @@
 package dev.inlay.spring.internal.modules;
 
-import dev.inlay.spring.internal.redis.OnRedisAddressCondition;
 import dev.inlay.internal.boot.MissingModuleException;
 import dev.inlay.spring.InlayProperties;
 import dev.inlay.spring.InlayProperties.Cluster.Calls;
 import dev.inlay.spring.InlayProperties.Cluster.FormerStore;
 import dev.inlay.spring.InlayProperties.Cluster.Store;
 import dev.inlay.spring.StartProperties;
+import dev.inlay.spring.internal.redis.OnRedisAddressCondition;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.springframework.beans.factory.ListableBeanFactory;
@@ -23,7 +23,7 @@ public final class ModuleCheck {
     public static final String NETWORK = "dev.inlay.internal.network.GrpcNetwork";
 
     /** A class of {@code inlay-component-redis}, for conditions. */
-    public static final String REDIS = "dev.inlay.component.redis.RedisStateStoreFactory";
+    public static final String REDIS = "dev.inlay.component.redis.internal.RedisStateStoreFactory";
 
     public static final boolean HAS_NETWORK = isPresent(NETWORK);
     public static final boolean HAS_REDIS = isPresent(REDIS);
@@ -35,7 +35,7 @@ public final class ModuleCheck {
     }
 
     public static void requireKubernetes() {
-        if (!isPresent("dev.inlay.component.kubernetes.KubernetesSecretStoreFactory")) {
+        if (!isPresent("dev.inlay.component.kubernetes.internal.KubernetesSecretStoreFactory")) {
             throw new MissingModuleException("inlay.kubernetes.enabled", "inlay-component-kubernetes", "");
         }
     }

@@ -1,7 +1,7 @@
 package dev.inlay.spring.internal.outbox;
 
 import dev.inlay.internal.deadletter.UndeliverableException;
-import dev.inlay.internal.error.ErrorMessages;
+import dev.inlay.internal.support.ErrorMessages;
 import dev.inlay.pubsub.PublishRequest;
 import dev.inlay.spring.internal.job.JobChangeGroups;
 import dev.inlay.time.TimeSource;

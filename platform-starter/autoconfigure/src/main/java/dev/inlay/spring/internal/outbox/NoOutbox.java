@@ -1,10 +1,10 @@
 package dev.inlay.spring.internal.outbox;
 
-import dev.inlay.internal.failure.CallerErrors;
 import dev.inlay.internal.job.client.JobOutbox;
 import dev.inlay.internal.pubsub.EventPreparation;
 import dev.inlay.internal.pubsub.RawPublishClient;
 import dev.inlay.internal.pubsub.TurnMessages;
+import dev.inlay.internal.support.CallerErrors;
 import dev.inlay.internal.workflow.typed.client.WorkflowOutbox;
 import dev.inlay.pubsub.PublishRequest;
 import dev.inlay.spring.InlayProperties;

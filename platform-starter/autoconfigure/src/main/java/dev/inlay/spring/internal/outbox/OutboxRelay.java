@@ -1,10 +1,10 @@
 package dev.inlay.spring.internal.outbox;
 
-import dev.inlay.internal.error.ErrorMessages;
 import dev.inlay.internal.format.NewerFormatException;
 import dev.inlay.internal.job.client.JobChanges;
 import dev.inlay.internal.sql.VacuumSettings;
 import dev.inlay.internal.sql.VacuumWatch;
+import dev.inlay.internal.support.ErrorMessages;
 import dev.inlay.internal.workflow.typed.client.WorkflowOutbox;
 import dev.inlay.pubsub.BrokerMessage;
 import dev.inlay.pubsub.PublishRequest;

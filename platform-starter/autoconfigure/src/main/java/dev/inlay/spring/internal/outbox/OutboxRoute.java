@@ -1,6 +1,6 @@
 package dev.inlay.spring.internal.outbox;
 
-import dev.inlay.internal.time.DetachedScheduler;
+import dev.inlay.internal.support.DetachedScheduler;
 import dev.inlay.pubsub.PublishRequest;
 import dev.inlay.spring.internal.transaction.CallerConnection;
 import dev.inlay.spring.internal.transaction.CallerTransaction;

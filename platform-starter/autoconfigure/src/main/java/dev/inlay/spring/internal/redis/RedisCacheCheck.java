@@ -2,8 +2,8 @@ package dev.inlay.spring.internal.redis;
 
 import dev.inlay.InlayRuntime;
 import dev.inlay.component.Component;
-import dev.inlay.component.redis.DurabilityCheck;
-import dev.inlay.component.redis.RedisConnectionSettings;
+import dev.inlay.component.redis.internal.DurabilityCheck;
+import dev.inlay.component.redis.internal.RedisConnectionSettings;
 import dev.inlay.internal.block.BlockContext;
 import dev.inlay.internal.cluster.move.DataLocationException;
 import dev.inlay.internal.component.ComponentHandle;

@@ -1,11 +1,11 @@
 package dev.inlay.spring.internal.redis;
 
-import dev.inlay.component.redis.RedisAddress;
-import dev.inlay.component.redis.RedisConnectionSettings;
-import dev.inlay.component.redis.RedisConnectionSettings.Login;
-import dev.inlay.component.redis.RedisConnectionSettings.Node;
-import dev.inlay.component.redis.RedisConnectionSettings.Timing;
-import dev.inlay.component.redis.RedisConnectionSettings.Topology;
+import dev.inlay.component.redis.internal.RedisAddress;
+import dev.inlay.component.redis.internal.RedisConnectionSettings;
+import dev.inlay.component.redis.internal.RedisConnectionSettings.Login;
+import dev.inlay.component.redis.internal.RedisConnectionSettings.Node;
+import dev.inlay.component.redis.internal.RedisConnectionSettings.Timing;
+import dev.inlay.component.redis.internal.RedisConnectionSettings.Topology;
 import io.lettuce.core.RedisURI;
 import java.net.URI;
 import java.time.Duration;

@@ -1,6 +1,6 @@
 package dev.inlay.spring.internal.redis;
 
-import dev.inlay.component.redis.RedisConnectionSettings.Tls;
+import dev.inlay.component.redis.internal.RedisConnectionSettings.Tls;
 import io.lettuce.core.SslOptions;
 import org.jspecify.annotations.Nullable;
 import org.springframework.boot.ssl.SslBundle;

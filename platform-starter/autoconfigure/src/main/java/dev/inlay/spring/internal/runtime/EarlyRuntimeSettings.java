@@ -1,13 +1,13 @@
 package dev.inlay.spring.internal.runtime;
 
-import dev.inlay.spring.internal.modules.ModuleCheck;
 import dev.inlay.component.AppIdentity;
 import dev.inlay.component.ComponentFactory;
-import dev.inlay.component.redis.RedisConfigurationStoreFactory;
+import dev.inlay.component.redis.internal.RedisConfigurationStoreFactory;
 import dev.inlay.internal.boot.RuntimeBuilder;
 import dev.inlay.spring.InlayProperties;
 import dev.inlay.spring.internal.kubernetes.ControlPlaneConnection;
 import dev.inlay.spring.internal.kubernetes.InlayKubernetesAutoConfiguration;
+import dev.inlay.spring.internal.modules.ModuleCheck;
 import dev.inlay.spring.internal.redis.OnRedisAddressCondition;
 import dev.inlay.spring.internal.redis.RedisConnectionProperties;
 import dev.inlay.spring.internal.start.AppIdentityResolver;

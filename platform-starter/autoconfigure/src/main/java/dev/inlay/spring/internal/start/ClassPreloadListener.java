@@ -1,6 +1,6 @@
 package dev.inlay.spring.internal.start;
 
-import dev.inlay.internal.time.DetachedThreads;
+import dev.inlay.internal.support.DetachedThreads;
 import dev.inlay.spring.internal.EnabledProperty;
 import java.io.IOException;
 import java.io.InputStream;

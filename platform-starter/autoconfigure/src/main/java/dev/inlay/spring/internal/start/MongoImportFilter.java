@@ -34,7 +34,7 @@ final class MongoImportFilter extends UnwantedClientFilter {
 
     /** Whether the component uses the driver, and the application does not. */
     private boolean isDriverOfRuntime() {
-        return hasClass("dev.inlay.component.mongodb.MongoStateStoreFactory")
+        return hasClass("dev.inlay.component.mongodb.internal.MongoStateStoreFactory")
                 && !namesServer()
                 && !hasOnlyReactiveSpringData();
     }

@@ -1,6 +1,5 @@
 package dev.inlay.spring.internal.start;
 
-import dev.inlay.spring.WrongStarterException;
 import java.util.List;
 import org.springframework.boot.SpringBootVersion;
 import org.springframework.boot.context.event.ApplicationEnvironmentPreparedEvent;

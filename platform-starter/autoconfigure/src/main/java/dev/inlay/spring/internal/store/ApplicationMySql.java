@@ -1,10 +1,10 @@
 package dev.inlay.spring.internal.store;
 
 import dev.inlay.component.InvalidComponentException;
-import dev.inlay.internal.error.ErrorMessages;
 import dev.inlay.internal.sql.ApplicationConnections;
 import dev.inlay.internal.sql.ConnectionSource;
 import dev.inlay.internal.sql.SqlProduct;
+import dev.inlay.internal.support.ErrorMessages;
 import dev.inlay.spring.internal.datasource.DataSourceBeans;
 import org.jspecify.annotations.Nullable;
 import org.springframework.beans.BeansException;

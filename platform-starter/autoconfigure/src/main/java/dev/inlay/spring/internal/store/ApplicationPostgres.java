@@ -2,10 +2,10 @@ package dev.inlay.spring.internal.store;
 
 import dev.inlay.component.InvalidComponentException;
 import dev.inlay.internal.component.PostgresUrl;
-import dev.inlay.internal.error.ErrorMessages;
 import dev.inlay.internal.sql.ApplicationDatabase;
 import dev.inlay.internal.sql.ConnectionSource;
 import dev.inlay.internal.sql.SqlProduct;
+import dev.inlay.internal.support.ErrorMessages;
 import dev.inlay.spring.internal.datasource.DataSourceBeans;
 import java.lang.reflect.Method;
 import java.util.LinkedHashMap;

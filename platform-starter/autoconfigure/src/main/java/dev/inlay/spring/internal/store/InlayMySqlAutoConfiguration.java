@@ -18,7 +18,7 @@ import org.springframework.util.ClassUtils;
 @ConditionalOnProperty(name = "inlay.enabled", matchIfMissing = true)
 class InlayMySqlAutoConfiguration {
 
-    private static final String PACKAGE = "dev.inlay.component.mysql.";
+    private static final String PACKAGE = "dev.inlay.component.mysql.internal.";
 
     static final String CLUSTER_FACTORY = PACKAGE + "MySqlClusterStoreFactory";
 

@@ -18,7 +18,7 @@ import org.springframework.context.annotation.Lazy;
 @ConditionalOnProperty(name = "inlay.enabled", matchIfMissing = true)
 public class InlayPostgresAutoConfiguration {
 
-    private static final String PACKAGE = "dev.inlay.component.postgres.";
+    private static final String PACKAGE = "dev.inlay.component.postgres.internal.";
 
     static final String STATE_FACTORY = PACKAGE + "PostgresStateStoreFactory";
     public static final String CONFIGURATION_FACTORY = PACKAGE + "PostgresConfigurationStoreFactory";

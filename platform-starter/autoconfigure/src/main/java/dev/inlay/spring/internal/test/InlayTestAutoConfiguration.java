@@ -3,7 +3,7 @@ package dev.inlay.spring.internal.test;
 import dev.inlay.InlayRuntime;
 import dev.inlay.codec.JsonCodec;
 import dev.inlay.component.ComponentFactory;
-import dev.inlay.component.local.pubsub.InMemoryBrokerFactory;
+import dev.inlay.component.local.internal.pubsub.InMemoryBrokerFactory;
 import dev.inlay.spring.internal.runtime.InlayAutoConfiguration;
 import dev.inlay.spring.test.TestEvents;
 import dev.inlay.spring.test.TestTasks;

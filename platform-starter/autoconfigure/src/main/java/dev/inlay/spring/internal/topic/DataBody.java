@@ -1,7 +1,7 @@
 package dev.inlay.spring.internal.topic;
 
-import dev.inlay.internal.event.ContentType;
 import dev.inlay.internal.json.JsonText;
+import dev.inlay.internal.support.ContentType;
 import dev.inlay.message.MessageHeaders;
 import dev.inlay.pubsub.CloudEvent;
 import java.lang.reflect.Type;

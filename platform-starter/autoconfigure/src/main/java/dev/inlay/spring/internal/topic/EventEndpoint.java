@@ -3,9 +3,9 @@ package dev.inlay.spring.internal.topic;
 import dev.inlay.codec.CodecException;
 import dev.inlay.internal.app.AppChannel;
 import dev.inlay.internal.deadletter.UndeliverableException;
-import dev.inlay.internal.error.ErrorMessages;
 import dev.inlay.internal.event.EventHeaders;
 import dev.inlay.internal.pubsub.SubscriberResponses;
+import dev.inlay.internal.support.ErrorMessages;
 import dev.inlay.message.InvokeRequest;
 import dev.inlay.message.InvokeResponse;
 import dev.inlay.message.MessageBody;
@@ -14,7 +14,7 @@ import dev.inlay.pubsub.CloudEvent;
 import dev.inlay.pubsub.EventHandler;
 import dev.inlay.pubsub.Topic;
 import dev.inlay.spring.internal.method.BeanMethod;
-import dev.inlay.spring.method.InvalidMethodException;
+import dev.inlay.spring.internal.method.InvalidBeanMethodException;
 import java.lang.reflect.AnnotatedElement;
 import java.lang.reflect.Method;
 import java.lang.reflect.Type;
@@ -75,7 +75,7 @@ record EventEndpoint(String path, @Nullable EndpointBody body, Type dataType) {
                         mapping.getValue("method", Object[].class).orElse(new Object[0]))
                 .anyMatch(verb -> verb.toString().equals("POST"));
         if (!isPost || path.contains("{") || path.contains("*")) {
-            throw new InvalidMethodException(
+            throw new InvalidBeanMethodException(
                     method,
                     Topic.class,
                     "cannot be called at '" + path + "' (expected: @PostMapping and a path without variables)");

@@ -1,7 +1,7 @@
 package dev.inlay.spring.internal.topic;
 
 import dev.inlay.internal.delivery.DeliverySettings;
-import dev.inlay.internal.time.Durations;
+import dev.inlay.internal.support.Durations;
 import dev.inlay.spring.InlayProperties;
 import dev.inlay.spring.InlayProperties.Listener;
 import java.time.Duration;

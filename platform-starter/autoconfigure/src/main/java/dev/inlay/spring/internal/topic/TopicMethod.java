@@ -3,7 +3,7 @@ package dev.inlay.spring.internal.topic;
 import dev.inlay.internal.call.ContextText;
 import dev.inlay.internal.call.CrashLoopException;
 import dev.inlay.internal.delivery.HandBackException;
-import dev.inlay.internal.error.ErrorMessages;
+import dev.inlay.internal.support.ErrorMessages;
 import dev.inlay.internal.time.FatalErrorException;
 import dev.inlay.message.MessageHeaders;
 import dev.inlay.pubsub.CloudEvent;
@@ -12,7 +12,7 @@ import dev.inlay.pubsub.EventHandler;
 import dev.inlay.pubsub.Topic;
 import dev.inlay.spring.internal.call.BeanInvoker;
 import dev.inlay.spring.internal.method.BeanMethod;
-import dev.inlay.spring.method.InvalidMethodException;
+import dev.inlay.spring.internal.method.InvalidBeanMethodException;
 import java.lang.reflect.Type;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -38,7 +38,7 @@ final class TopicMethod implements EventHandler {
     /** Without a parameter for the data, they are not converted. */
     private Type dataType = byte[].class;
 
-    /** @throws InvalidMethodException if a parameter is for nothing that an event has */
+    /** @throws InvalidBeanMethodException if a parameter is for nothing that an event has */
     TopicMethod(BeanMethod method, Topic topic) {
         this.method = method;
         this.topic = topic;
@@ -59,8 +59,8 @@ final class TopicMethod implements EventHandler {
         }
     }
 
-    private InvalidMethodException invalid(String problem) {
-        return new InvalidMethodException(method, Topic.class, problem);
+    private InvalidBeanMethodException invalid(String problem) {
+        return new InvalidBeanMethodException(method, Topic.class, problem);
     }
 
     private Function<List<Received>, @Nullable Object> ofOne(ResolvableType type) {

@@ -10,8 +10,8 @@ import dev.inlay.internal.pubsub.TopicRegistry;
 import dev.inlay.pubsub.EventHandler;
 import dev.inlay.pubsub.Topic;
 import dev.inlay.spring.internal.method.BeanMethod;
+import dev.inlay.spring.internal.method.InvalidBeanMethodException;
 import dev.inlay.spring.internal.method.MethodKind;
-import dev.inlay.spring.method.InvalidMethodException;
 import java.lang.reflect.Type;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -104,7 +104,7 @@ public final class TopicMethodKind implements MethodKind<Topic> {
     public void add(BeanMethod method, Topic topic) {
         String name = text(topic.name());
         if (name.isEmpty()) {
-            throw new InvalidMethodException(method, Topic.class, "has an empty name (expected: the name of a topic)");
+            throw new InvalidBeanMethodException(method, Topic.class, "has an empty name (expected: the name of a topic)");
         }
         String id = text(topic.id());
         Subscription settings = new Subscription(
@@ -117,14 +117,14 @@ public final class TopicMethodKind implements MethodKind<Topic> {
                 Subscription.Type.PROGRAMMATIC);
         EventEndpoint endpoint = EventEndpoint.of(method, text(basePath));
         if (endpoint != null && topic.maxEvents() > 1) {
-            throw new InvalidMethodException(
+            throw new InvalidBeanMethodException(
                     method,
                     Topic.class,
                     "is an endpoint and has maxEvents = " + topic.maxEvents()
                             + " (expected: 1, or a method without @PostMapping)");
         }
         if (endpoint != null && ApiVersionCheck.requiresVersion(beans)) {
-            throw new InvalidMethodException(
+            throw new InvalidBeanMethodException(
                     method,
                     Topic.class,
                     "is an endpoint, but Spring's API versioning requires a version, which an event does not have (cure: remove"
@@ -150,7 +150,7 @@ public final class TopicMethodKind implements MethodKind<Topic> {
                     + added.settings().topic() + "')";
         }
         if (problem != null) {
-            throw new InvalidMethodException(added.method(), Topic.class, problem);
+            throw new InvalidBeanMethodException(added.method(), Topic.class, problem);
         }
     }
 
@@ -167,7 +167,7 @@ public final class TopicMethodKind implements MethodKind<Topic> {
         for (String setting : topic.metadata()) {
             String[] parts = text(setting).split("=", 2);
             if (parts.length < 2) {
-                throw new InvalidMethodException(
+                throw new InvalidBeanMethodException(
                         method, Topic.class, "has the metadata '" + setting + "' (expected: name=value)");
             }
             metadata.put(parts[0].strip(), parts[1].strip());
@@ -175,7 +175,7 @@ public final class TopicMethodKind implements MethodKind<Topic> {
         try {
             DeliverySettings.check(metadata);
         } catch (IllegalArgumentException e) {
-            throw new InvalidMethodException(method, Topic.class, "has invalid metadata: " + e.getMessage());
+            throw new InvalidBeanMethodException(method, Topic.class, "has invalid metadata: " + e.getMessage());
         }
         return metadata;
     }
@@ -219,7 +219,7 @@ public final class TopicMethodKind implements MethodKind<Topic> {
             try {
                 registry.register(subscription, handlers);
             } catch (IllegalArgumentException e) {
-                throw new InvalidMethodException(
+                throw new InvalidBeanMethodException(
                         first.method(),
                         Topic.class,
                         "has an invalid match: " + e.getMessage()

@@ -4,7 +4,7 @@ import dev.inlay.internal.sql.Row;
 import dev.inlay.internal.sql.Session;
 import dev.inlay.internal.sql.Work;
 import dev.inlay.internal.state.SqlTransaction;
-import dev.inlay.internal.time.BlockingCalls;
+import dev.inlay.internal.support.BlockingCalls;
 import dev.inlay.spring.internal.sql.JdbcSql;
 import java.sql.JDBCType;
 import java.util.Arrays;

@@ -1,8 +1,8 @@
 package dev.inlay.spring.internal.transaction;
 
-import dev.inlay.internal.error.ErrorMessages;
 import dev.inlay.internal.sql.MySqlKeys;
 import dev.inlay.internal.sql.SqlProduct;
+import dev.inlay.internal.support.ErrorMessages;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;

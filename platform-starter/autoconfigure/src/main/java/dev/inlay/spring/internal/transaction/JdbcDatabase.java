@@ -4,7 +4,7 @@ import dev.inlay.internal.concurrent.LazyRetry;
 import dev.inlay.internal.sql.Database;
 import dev.inlay.internal.sql.Row;
 import dev.inlay.internal.sql.WorkQueue;
-import dev.inlay.internal.time.DetachedThreads;
+import dev.inlay.internal.support.DetachedThreads;
 import dev.inlay.spring.internal.sql.JdbcSql;
 import dev.inlay.spring.internal.transaction.TransactionActions.AfterCommit;
 import java.sql.DatabaseMetaData;

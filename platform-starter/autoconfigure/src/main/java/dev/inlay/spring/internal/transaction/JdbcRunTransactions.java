@@ -1,7 +1,7 @@
 package dev.inlay.spring.internal.transaction;
 
 import dev.inlay.internal.job.trigger.TriggerClaim;
-import dev.inlay.internal.time.BlockingCalls;
+import dev.inlay.internal.support.BlockingCalls;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.Objects;

@@ -7,7 +7,7 @@ import dev.inlay.internal.call.StopCause;
 import dev.inlay.internal.call.SupervisedRun;
 import dev.inlay.internal.job.run.ActiveRun;
 import dev.inlay.internal.job.trigger.TriggerClaim;
-import dev.inlay.internal.time.BlockingCalls;
+import dev.inlay.internal.support.BlockingCalls;
 import java.util.Objects;
 import javax.sql.DataSource;
 import org.jspecify.annotations.Nullable;

@@ -1,7 +1,7 @@
 package dev.inlay.spring.internal.transaction;
 
 import dev.inlay.internal.encryption.Keyring;
-import dev.inlay.internal.time.BlockingCalls;
+import dev.inlay.internal.support.BlockingCalls;
 import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 import reactor.core.publisher.Mono;

@@ -1,11 +1,11 @@
 package dev.inlay.spring.internal.transaction;
 
-import dev.inlay.internal.error.ErrorMessages;
 import dev.inlay.internal.format.NewerFormatException;
 import dev.inlay.internal.sql.Migrator;
 import dev.inlay.internal.sql.SqlFormat;
 import dev.inlay.internal.sql.TableDefinition;
 import dev.inlay.internal.sql.VersionMark;
+import dev.inlay.internal.support.ErrorMessages;
 import dev.inlay.spring.internal.outbox.ApplicationMigrationTarget;
 import dev.inlay.spring.outbox.MissingTableException;
 import dev.inlay.spring.outbox.UnsupportedDatabaseException;

@@ -1,7 +1,7 @@
 package dev.inlay.spring.internal.workflow;
 
 import dev.inlay.InlayRuntime;
-import dev.inlay.internal.time.DetachedThreads;
+import dev.inlay.internal.support.DetachedThreads;
 import dev.inlay.internal.workflow.LazyWorkflows;
 import dev.inlay.internal.workflow.typed.BeanWorkflows;
 import dev.inlay.internal.workflow.typed.ReplayMode;

@@ -1,6 +1,6 @@
 package dev.inlay.spring.internal.workflow;
 
-import dev.inlay.internal.time.BlockingCalls;
+import dev.inlay.internal.support.BlockingCalls;
 import dev.inlay.internal.workflow.typed.activity.ExactlyOnce;
 import dev.inlay.spring.internal.transaction.ConnectionPools;
 import dev.inlay.spring.internal.transaction.SqlStates;

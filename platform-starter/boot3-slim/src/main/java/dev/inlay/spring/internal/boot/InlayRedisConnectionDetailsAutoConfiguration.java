@@ -1,11 +1,11 @@
 package dev.inlay.spring.internal.boot;
 
-import dev.inlay.component.redis.RedisAddress;
-import dev.inlay.component.redis.RedisConnectionSettings;
-import dev.inlay.component.redis.RedisConnectionSettings.Cluster;
-import dev.inlay.component.redis.RedisConnectionSettings.Login;
-import dev.inlay.component.redis.RedisConnectionSettings.Node;
-import dev.inlay.component.redis.RedisConnectionSettings.Sentinel;
+import dev.inlay.component.redis.internal.RedisAddress;
+import dev.inlay.component.redis.internal.RedisConnectionSettings;
+import dev.inlay.component.redis.internal.RedisConnectionSettings.Cluster;
+import dev.inlay.component.redis.internal.RedisConnectionSettings.Login;
+import dev.inlay.component.redis.internal.RedisConnectionSettings.Node;
+import dev.inlay.component.redis.internal.RedisConnectionSettings.Sentinel;
 import dev.inlay.spring.internal.redis.OnConnectionDetailsCondition;
 import dev.inlay.spring.internal.redis.RedisConnectionProperties;
 import dev.inlay.spring.internal.redis.RedisTls;

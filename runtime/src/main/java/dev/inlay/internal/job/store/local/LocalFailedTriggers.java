@@ -1,7 +1,6 @@
 package dev.inlay.internal.job.store.local;
 
 import dev.inlay.component.AppIdentity;
-import dev.inlay.internal.error.ErrorMessages;
 import dev.inlay.internal.job.model.DocumentStore;
 import dev.inlay.internal.job.model.JobKeys;
 import dev.inlay.internal.job.store.FailedTriggerStore;
@@ -10,6 +9,7 @@ import dev.inlay.internal.job.store.QueueNames;
 import dev.inlay.internal.job.store.RetentionRules;
 import dev.inlay.internal.schedule.FailedTriggers;
 import dev.inlay.internal.schedule.TriggerLog;
+import dev.inlay.internal.support.ErrorMessages;
 import dev.inlay.time.TimeSource;
 import java.time.Duration;
 import java.time.Instant;

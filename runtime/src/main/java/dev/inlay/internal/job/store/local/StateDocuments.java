@@ -2,9 +2,9 @@ package dev.inlay.internal.job.store.local;
 
 import dev.inlay.internal.component.ComponentHandle;
 import dev.inlay.internal.component.ComponentLookup;
-import dev.inlay.internal.error.ErrorMessages;
 import dev.inlay.internal.format.NewerFormatException;
 import dev.inlay.internal.state.ActorStore;
+import dev.inlay.internal.support.ErrorMessages;
 import dev.inlay.scheduler.JobSchedulerException;
 import dev.inlay.state.StateFeature;
 import dev.inlay.state.StateStore;

@@ -7,7 +7,7 @@ import dev.inlay.internal.sql.Connector.Fault;
 import dev.inlay.internal.sql.Database;
 import dev.inlay.internal.sql.Session;
 import dev.inlay.internal.sql.Work;
-import dev.inlay.internal.time.DetachedScheduler;
+import dev.inlay.internal.support.DetachedScheduler;
 import java.sql.SQLException;
 import java.sql.SQLTimeoutException;
 import java.util.ArrayList;

@@ -1,10 +1,10 @@
 package dev.inlay.internal.job.store.sql;
 
-import dev.inlay.internal.error.ErrorMessages;
 import dev.inlay.internal.job.model.Micros;
 import dev.inlay.internal.job.model.TaskNames;
 import dev.inlay.internal.job.model.Trigger;
 import dev.inlay.internal.sql.Work;
+import dev.inlay.internal.support.ErrorMessages;
 import dev.inlay.job.OnDuplicate;
 import java.time.Instant;
 import java.util.HexFormat;

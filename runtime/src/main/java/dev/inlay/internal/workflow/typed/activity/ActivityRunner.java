@@ -10,7 +10,7 @@ import dev.inlay.internal.call.RunAbortedException;
 import dev.inlay.internal.call.RunSupervisor;
 import dev.inlay.internal.call.StopCause;
 import dev.inlay.internal.call.SupervisedRun;
-import dev.inlay.internal.error.ErrorMessages;
+import dev.inlay.internal.support.ErrorMessages;
 import dev.inlay.internal.time.ApplicationCode;
 import dev.inlay.internal.time.CallerContext;
 import dev.inlay.internal.time.Handoff;

@@ -6,7 +6,7 @@ import dev.inlay.internal.call.RunStop;
 import dev.inlay.internal.call.RunSupervisor;
 import dev.inlay.internal.call.StopCause;
 import dev.inlay.internal.call.SupervisedRun;
-import dev.inlay.internal.time.Durations;
+import dev.inlay.internal.support.Durations;
 import dev.inlay.internal.time.Handoff;
 import dev.inlay.internal.workflow.ActivityInvocation;
 import dev.inlay.internal.workflow.StopSignal;

@@ -1,7 +1,7 @@
 package dev.inlay.internal.workflow.typed.activity;
 
 import dev.inlay.internal.call.MethodAdvice;
-import dev.inlay.internal.time.BlockingCalls;
+import dev.inlay.internal.support.BlockingCalls;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Objects;

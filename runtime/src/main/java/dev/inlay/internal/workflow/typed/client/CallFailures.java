@@ -1,8 +1,8 @@
 package dev.inlay.internal.workflow.typed.client;
 
 import dev.inlay.codec.CodecException;
-import dev.inlay.internal.failure.CallerErrors;
 import dev.inlay.internal.failure.UnfitConnectionException;
+import dev.inlay.internal.support.CallerErrors;
 import dev.inlay.internal.workflow.core.Refusal;
 import dev.inlay.internal.workflow.core.StuckException;
 import dev.inlay.workflow.WorkflowCallException;

@@ -1,7 +1,7 @@
 package dev.inlay.internal.workflow.typed.client;
 
 import dev.inlay.codec.TypeRef;
-import dev.inlay.internal.time.BlockingCalls;
+import dev.inlay.internal.support.BlockingCalls;
 import dev.inlay.workflow.BlockingWorkflowClient;
 import dev.inlay.workflow.StartOptions;
 import dev.inlay.workflow.WorkflowClient;

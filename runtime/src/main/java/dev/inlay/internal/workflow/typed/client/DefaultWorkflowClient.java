@@ -2,9 +2,9 @@ package dev.inlay.internal.workflow.typed.client;
 
 import dev.inlay.codec.TypeRef;
 import dev.inlay.internal.call.AdmittedCall;
-import dev.inlay.internal.failure.CallerErrors;
 import dev.inlay.internal.message.RandomIds;
 import dev.inlay.internal.state.WorkflowRow;
+import dev.inlay.internal.support.CallerErrors;
 import dev.inlay.internal.time.Handoff;
 import dev.inlay.internal.workflow.LazyWorkflows;
 import dev.inlay.internal.workflow.Workflows;

@@ -1,7 +1,7 @@
 package dev.inlay.internal.workflow.typed.client;
 
 import dev.inlay.internal.actor.WorkflowRelay;
-import dev.inlay.internal.failure.CallerErrors;
+import dev.inlay.internal.support.CallerErrors;
 import dev.inlay.internal.workflow.typed.BeanWorkflows;
 import dev.inlay.pubsub.PublishRequest;
 import java.sql.Connection;

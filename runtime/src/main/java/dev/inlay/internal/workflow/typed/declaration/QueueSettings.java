@@ -1,6 +1,6 @@
 package dev.inlay.internal.workflow.typed.declaration;
 
-import dev.inlay.internal.time.Durations;
+import dev.inlay.internal.support.Durations;
 import dev.inlay.internal.workflow.QueueStatus;
 import dev.inlay.internal.workflow.core.QueueChange;
 import dev.inlay.internal.workflow.core.QueueRoute;

@@ -5,7 +5,7 @@ import dev.inlay.codec.JsonCodec;
 import dev.inlay.internal.contract.ContractReader;
 import dev.inlay.internal.contract.NotUnderstoodException;
 import dev.inlay.internal.json.JsonText;
-import dev.inlay.internal.time.BlockingCalls;
+import dev.inlay.internal.support.BlockingCalls;
 import dev.inlay.internal.workflow.core.StuckException;
 import dev.inlay.internal.workflow.core.StuckReason;
 import java.nio.charset.StandardCharsets;

@@ -1,6 +1,6 @@
 package dev.inlay.internal.workflow.typed.executor;
 
-import dev.inlay.internal.time.Durations;
+import dev.inlay.internal.support.Durations;
 import dev.inlay.internal.workflow.core.Events;
 import dev.inlay.internal.workflow.typed.history.Abort;
 import dev.inlay.internal.workflow.typed.history.Journal;

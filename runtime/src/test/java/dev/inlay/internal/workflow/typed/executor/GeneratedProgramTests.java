@@ -7,7 +7,7 @@ import com.google.protobuf.StringValue;
 import dev.inlay.codec.JsonCodec;
 import dev.inlay.internal.call.AnnotationReader;
 import dev.inlay.internal.contract.Contracts;
-import dev.inlay.internal.time.DetachedThreads;
+import dev.inlay.internal.support.DetachedThreads;
 import dev.inlay.internal.workflow.LabContractStore;
 import dev.inlay.internal.workflow.core.Commit;
 import dev.inlay.internal.workflow.core.Events;

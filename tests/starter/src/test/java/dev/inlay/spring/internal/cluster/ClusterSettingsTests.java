@@ -14,7 +14,7 @@ import dev.inlay.spring.internal.redis.InlayRedisAutoConfiguration;
 import dev.inlay.spring.internal.runtime.InlayAutoConfiguration;
 import dev.inlay.spring.internal.runtime.RuntimePropertiesMapper;
 import dev.inlay.spring.internal.store.InlayPostgresAutoConfiguration;
-import dev.inlay.testkit.redis.TestCertificate;
+import dev.inlay.testkit.internal.redis.TestCertificate;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -4,7 +4,7 @@ import dev.inlay.component.Component;
 import dev.inlay.component.ComponentContext;
 import dev.inlay.component.ComponentFactory;
 import dev.inlay.component.MetadataField;
-import dev.inlay.component.local.state.InMemoryStateStoreFactory;
+import dev.inlay.component.local.internal.state.InMemoryStateStoreFactory;
 import dev.inlay.state.StateFeature;
 import dev.inlay.state.StateStore;
 import dev.inlay.state.StoreGet;

@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 import static org.assertj.core.api.Assertions.assertThatNoException;
 
-import dev.inlay.spring.WrongStarterException;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 

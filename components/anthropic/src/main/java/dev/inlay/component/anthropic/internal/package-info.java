@@ -1,0 +1,5 @@
+/** Language models of Anthropic. */
+@NullMarked
+package dev.inlay.component.anthropic.internal;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,5 +1,0 @@
-/** A binding and a state store on Azure Blob Storage. */
-@NullMarked
-package dev.inlay.component.azureblobs;
-
-import org.jspecify.annotations.NullMarked;

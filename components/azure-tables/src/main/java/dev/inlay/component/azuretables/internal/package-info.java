@@ -1,0 +1,5 @@
+/** A state store on Azure Table Storage. */
+@NullMarked
+package dev.inlay.component.azuretables.internal;
+
+import org.jspecify.annotations.NullMarked;

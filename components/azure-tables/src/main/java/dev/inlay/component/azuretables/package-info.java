@@ -1,5 +1,0 @@
-/** A state store on Azure Table Storage. */
-@NullMarked
-package dev.inlay.component.azuretables;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,5 @@
+/** The output binding for HTTP. */
+@NullMarked
+package dev.inlay.component.http.internal;
+
+import org.jspecify.annotations.NullMarked;

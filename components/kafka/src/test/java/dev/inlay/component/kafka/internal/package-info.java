@@ -1,0 +1,4 @@
+@NullMarked
+package dev.inlay.component.kafka.internal;
+
+import org.jspecify.annotations.NullMarked;

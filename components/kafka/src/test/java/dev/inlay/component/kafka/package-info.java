@@ -1,4 +1,0 @@
-@NullMarked
-package dev.inlay.component.kafka;
-
-import org.jspecify.annotations.NullMarked;

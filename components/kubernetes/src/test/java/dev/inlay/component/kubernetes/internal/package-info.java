@@ -1,0 +1,4 @@
+@NullMarked
+package dev.inlay.component.kubernetes.internal;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,4 +1,0 @@
-@NullMarked
-package dev.inlay.component.kubernetes;
-
-import org.jspecify.annotations.NullMarked;

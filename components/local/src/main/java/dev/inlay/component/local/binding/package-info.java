@@ -1,5 +1,0 @@
-/** The bindings that need no library: a schedule, HTTP, and a folder. */
-@NullMarked
-package dev.inlay.component.local.binding;
-
-import org.jspecify.annotations.NullMarked;

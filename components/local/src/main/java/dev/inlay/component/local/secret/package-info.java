@@ -1,7 +1,0 @@
-/**
- * Secret stores for one machine: a JSON file, or environment variables.
- */
-@NullMarked
-package dev.inlay.component.local.secret;
-
-import org.jspecify.annotations.NullMarked;

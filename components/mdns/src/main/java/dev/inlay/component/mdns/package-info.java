@@ -1,7 +1,0 @@
-/**
- * Name resolution by multicast DNS, compatible with Dapr's.
- */
-@NullMarked
-package dev.inlay.component.mdns;
-
-import org.jspecify.annotations.NullMarked;

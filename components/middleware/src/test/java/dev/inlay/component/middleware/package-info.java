@@ -1,4 +1,0 @@
-@NullMarked
-package dev.inlay.component.middleware;
-
-import org.jspecify.annotations.NullMarked;

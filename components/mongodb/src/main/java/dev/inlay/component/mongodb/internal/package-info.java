@@ -1,0 +1,5 @@
+/** State in MongoDB. */
+@NullMarked
+package dev.inlay.component.mongodb.internal;
+
+import org.jspecify.annotations.NullMarked;

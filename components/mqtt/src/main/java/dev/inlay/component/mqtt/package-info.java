@@ -1,5 +1,0 @@
-/** Publish/subscribe and a binding on MQTT 3. */
-@NullMarked
-package dev.inlay.component.mqtt;
-
-import org.jspecify.annotations.NullMarked;

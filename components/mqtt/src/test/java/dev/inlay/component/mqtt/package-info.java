@@ -1,4 +1,0 @@
-@NullMarked
-package dev.inlay.component.mqtt;
-
-import org.jspecify.annotations.NullMarked;

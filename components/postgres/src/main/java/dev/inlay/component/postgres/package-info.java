@@ -1,5 +1,0 @@
-/** Publish/subscribe on PostgreSQL. */
-@NullMarked
-package dev.inlay.component.postgres;
-
-import org.jspecify.annotations.NullMarked;

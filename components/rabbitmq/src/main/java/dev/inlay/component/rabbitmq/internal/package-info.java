@@ -1,0 +1,5 @@
+/** Publish/subscribe on RabbitMQ. */
+@NullMarked
+package dev.inlay.component.rabbitmq.internal;
+
+import org.jspecify.annotations.NullMarked;

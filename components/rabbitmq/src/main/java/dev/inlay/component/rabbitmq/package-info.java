@@ -1,5 +1,0 @@
-/** Publish/subscribe on RabbitMQ. */
-@NullMarked
-package dev.inlay.component.rabbitmq;
-
-import org.jspecify.annotations.NullMarked;

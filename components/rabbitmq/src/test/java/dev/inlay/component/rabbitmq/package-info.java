@@ -1,4 +1,0 @@
-@NullMarked
-package dev.inlay.component.rabbitmq;
-
-import org.jspecify.annotations.NullMarked;

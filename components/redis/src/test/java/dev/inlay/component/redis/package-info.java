@@ -1,4 +1,0 @@
-@NullMarked
-package dev.inlay.component.redis;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,5 +1,0 @@
-/** Secrets from AWS Secrets Manager. */
-@NullMarked
-package dev.inlay.component.secretsmanager;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,5 +1,0 @@
-/** Publish/subscribe on Amazon SNS and SQS. */
-@NullMarked
-package dev.inlay.component.snssqs;
-
-import org.jspecify.annotations.NullMarked;

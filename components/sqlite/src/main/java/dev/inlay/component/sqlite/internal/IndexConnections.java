@@ -1,0 +1,55 @@
+package dev.inlay.component.sqlite.internal;
+
+import dev.inlay.internal.sql.BlockingMigrator;
+import dev.inlay.internal.sql.SqlDialect;
+import dev.inlay.internal.sql.Work;
+import dev.inlay.internal.state.SqlWorkflowIndex;
+import dev.inlay.internal.state.WorkflowIndex;
+import dev.inlay.internal.state.WorkflowTables;
+import java.sql.SQLException;
+import java.util.regex.Pattern;
+import org.sqlite.SQLiteErrorCode;
+import reactor.core.publisher.Mono;
+
+/** Gives the index of workflows the connections of a state store. */
+record IndexConnections(SqliteStateStore store) implements SqlWorkflowIndex.Connections {
+
+    /** SQLite has no codes for these. */
+    private static final Pattern MISSING = Pattern.compile("no such (table|column)|has no column named");
+
+    Mono<WorkflowIndex> open(StateTable table, String app) {
+        WorkflowTables tables = new WorkflowTables(table.name(), WorkflowTables.Dialect.SQLITE);
+        Mono<Boolean> migration = store.onWriter(connection -> connection.run(session -> {
+            new BlockingMigrator(session.connection(), SqlDialect.SQLITE, tables.format()).migrate();
+            return true;
+        }));
+        return new SqlWorkflowIndex(tables, app, this, IndexConnections::isUnusable).after(migration);
+    }
+
+    private static boolean isUnusable(Throwable failure) {
+        return failure.getCause() instanceof SQLException cause
+                && ((cause.getErrorCode() & 0xff) == SQLiteErrorCode.SQLITE_READONLY.code
+                        || MISSING.matcher(String.valueOf(cause.getMessage())).find());
+    }
+
+    @Override
+    public <T> Mono<T> read(long bytes, Work<T> work) {
+        return store.onReader(bytes, connection -> connection.run(work));
+    }
+
+    /** The index has one write at a time, so this needs no queue. */
+    @Override
+    public <T> Mono<T> transaction(long bytes, Work<T> work) {
+        return store.onWriter(connection -> {
+            try {
+                connection.execute("BEGIN IMMEDIATE");
+                T result = connection.run(work);
+                connection.execute("COMMIT");
+                return result;
+            } catch (SQLException | RuntimeException | Error e) {
+                connection.rollBack();
+                throw e;
+            }
+        });
+    }
+}

@@ -1,5 +1,0 @@
-/** Locks in an SQLite file. */
-@NullMarked
-package dev.inlay.component.sqlite.lock;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,7 +1,0 @@
-/**
- * Name resolution by a SQLite table that all instances on a machine share.
- */
-@NullMarked
-package dev.inlay.component.sqlite.name;
-
-import org.jspecify.annotations.NullMarked;

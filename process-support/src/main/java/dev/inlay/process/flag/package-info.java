@@ -1,5 +1,0 @@
-/** A parser for command line flags that is compatible with Go's pflag. */
-@NullMarked
-package dev.inlay.process.flag;
-
-import org.jspecify.annotations.NullMarked;

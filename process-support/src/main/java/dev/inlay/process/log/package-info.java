@@ -1,5 +1,0 @@
-/** An SLF4J provider that writes Dapr's two log formats, text and JSON. */
-@NullMarked
-package dev.inlay.process.log;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,5 +1,0 @@
-/** Annotations that describe Inlay's own types. */
-@NullMarked
-package dev.inlay.annotation;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,5 +1,0 @@
-/** Certificates for tests: an authority, and identities whose certificates can be replaced. */
-@NullMarked
-package dev.inlay.testkit.identity;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,5 +1,0 @@
-/** Kafka's own broker for tests, without Docker. */
-@NullMarked
-package dev.inlay.testkit.kafka;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,5 +1,0 @@
-/** PostgreSQL with a standby, and PgBouncer, as processes for tests. */
-@NullMarked
-package dev.inlay.testkit.postgres;
-
-import org.jspecify.annotations.NullMarked;

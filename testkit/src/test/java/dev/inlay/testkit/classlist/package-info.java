@@ -1,4 +1,0 @@
-@NullMarked
-package dev.inlay.testkit.classlist;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,4 +1,0 @@
-@NullMarked
-package dev.inlay.testkit.identity;
-
-import org.jspecify.annotations.NullMarked;

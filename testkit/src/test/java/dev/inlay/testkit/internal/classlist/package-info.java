@@ -1,0 +1,4 @@
+@NullMarked
+package dev.inlay.testkit.internal.classlist;
+
+import org.jspecify.annotations.NullMarked;

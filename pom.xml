@@ -1067,7 +1067,7 @@
       <build>
         <plugins>
           <plugin>
-            <!-- Javadoc cannot select by annotation, so it gets a copy of the sources without the plumbing. -->
+            <!-- Javadoc fails on a module without public types, so it gets a copy of only these. -->
             <groupId>org.apache.maven.plugins</groupId>
             <artifactId>maven-antrun-plugin</artifactId>
             <executions>
@@ -1083,14 +1083,7 @@
                     <copy todir="${api.sources}" encoding="UTF-8" includeEmptyDirs="false">
                       <fileset dir="${project.build.sourceDirectory}" excludes="**/internal/**" erroronmissingdir="false">
                         <containsregexp expression="^public "/>
-                        <not>
-                          <containsregexp expression="^@InternalApi"/>
-                        </not>
                       </fileset>
-                      <filterchain>
-                        <!-- Of several comments before a member, the last one counts. -->
-                        <replaceregex pattern="^ +@InternalApi$" replace="/** @hidden */"/>
-                      </filterchain>
                     </copy>
                     <copy todir="${api.sources}" includeEmptyDirs="false">
                       <fileset dir="${project.build.sourceDirectory}" includes="**/package-info.java" erroronmissingdir="false">

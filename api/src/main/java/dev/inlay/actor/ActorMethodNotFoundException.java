@@ -16,7 +16,13 @@ public final class ActorMethodNotFoundException extends RuntimeException {
         super(message(actor, method));
     }
 
-    /** Other instances recognize the exception by this text. */
+    /**
+     * Other instances recognize the exception by this text.
+     *
+     * @param actor the actor
+     * @param method the name of the method
+     * @return the message
+     */
 public static String message(ActorKey actor, String method) {
         return "actor method not found: actors/" + actor.type() + "/" + actor.id() + "/method/" + method;
     }

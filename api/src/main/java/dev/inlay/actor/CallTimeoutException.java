@@ -15,7 +15,12 @@ public final class CallTimeoutException extends InlayException {
 
     private static final StatusCode DEADLINE_EXCEEDED = StatusCode.grpc(4);
 
-    /** The exception for a call that has failed with this error. */
+    /**
+     * The exception for a call that has failed with this error.
+     *
+     * @param error the failure of a call
+     * @return the exception for the caller
+     */
 public static InlayException orOtherFailure(Throwable error) {
         String text = ActorError.INVOKE.text(ErrorMessages.of(error));
         boolean isTimeout = error instanceof OperationTimeoutException

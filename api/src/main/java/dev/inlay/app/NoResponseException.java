@@ -8,7 +8,8 @@ import org.jspecify.annotations.Nullable;
  */
 public final class NoResponseException extends RuntimeException {
 
-public static final String MAY_HAVE_BEEN_EXECUTED = "; the call may have been executed";
+/** What the message says of a call that may have been executed. */
+    public static final String MAY_HAVE_BEEN_EXECUTED = "; the call may have been executed";
 
     private final boolean mayHaveBeenExecuted;
 

@@ -9,6 +9,7 @@ import java.util.Map;
  */
 public record BindingEvent(byte[] data, Map<String, String> metadata) {
 
+    /** Copies the metadata. */
     public BindingEvent {
         metadata = Map.copyOf(metadata);
     }

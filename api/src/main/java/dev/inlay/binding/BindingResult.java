@@ -20,7 +20,14 @@ public final class BindingResult {
     private final Map<String, String> metadata;
     private final JsonCodec json;
 
-public BindingResult(byte[] bytes, Map<String, String> metadata, JsonCodec json) {
+/**
+     * Creates a result from the response of a binding.
+     *
+     * @param bytes the data, which is not copied
+     * @param metadata the metadata of the response
+     * @param json the codec that converts the data
+     */
+    public BindingResult(byte[] bytes, Map<String, String> metadata, JsonCodec json) {
         this.bytes = bytes;
         this.metadata = metadata;
         this.json = json;

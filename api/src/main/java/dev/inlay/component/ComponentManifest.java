@@ -36,6 +36,7 @@ public record ComponentManifest(
     /** Dapr's default for {@code initTimeout}. */
     public static final Duration DEFAULT_INIT_TIMEOUT = Duration.ofSeconds(5);
 
+    /** Copies the lists. */
     public ComponentManifest {
         metadata = List.copyOf(metadata);
         scopes = List.copyOf(scopes);
@@ -50,16 +51,19 @@ public record ComponentManifest(
                 name, "", type, version, items, "", List.of(), false, DEFAULT_INIT_TIMEOUT, source);
     }
 
+    /** This manifest for only these applications. */
     public ComponentManifest withScopes(List<String> appIds) {
         return new ComponentManifest(
                 name, namespace, type, version, metadata, secretStore, appIds, ignoreErrors, initTimeout, source);
     }
 
+    /** This manifest with another value of {@link #ignoreErrors}. */
     public ComponentManifest withIgnoreErrors(boolean ignore) {
         return new ComponentManifest(
                 name, namespace, type, version, metadata, secretStore, scopes, ignore, initTimeout, source);
     }
 
+    /** This manifest with another limit for the initialization. */
     public ComponentManifest withInitTimeout(Duration timeout) {
         return new ComponentManifest(
                 name, namespace, type, version, metadata, secretStore, scopes, ignoreErrors, timeout, source);

@@ -245,13 +245,14 @@ public ComponentMetadata withNamespaced(boolean namespaced) {
         return new ComponentMetadata(values, secretNames, defaulted, namespaced, attachment);
     }
 
-public ComponentMetadata withApplicationKeys(Keyring keys) {
-        return new ComponentMetadata(values, secretNames, defaulted, isNamespaced, keys);
+    /** Adds an object of the runtime, which the runtime reads when it calls the component. */
+    public ComponentMetadata withAttachment(Object value) {
+        return new ComponentMetadata(values, secretNames, defaulted, isNamespaced, value);
     }
 
-    /** The keys with which the runtime encrypts the values of a store whose manifest has none. */
-    public @Nullable Object attachment() {
-        return attachment;
+    /** The attached object, or a default if there is none of this type. */
+    public <T> T attachment(Class<T> type, T defaultValue) {
+        return type.isInstance(attachment) ? type.cast(attachment) : defaultValue;
     }
 
     /** Whether the manifest has the template {@code {namespace}}. The topics of such a broker belong to the namespace. */

@@ -35,9 +35,11 @@ public ComponentStatus withChangedManifest(@Nullable ComponentStatus changed) {
         WAITING,
         /** Connects. */
         INITIALIZING,
+        /** It accepts calls. */
         READY,
         /** Its initialization failed or its manifest is invalid. The application runs without it. */
         FAILED,
+        /** It has been closed. */
         CLOSED
     }
 }

@@ -9,6 +9,7 @@ import dev.inlay.error.InlayException;
  */
 public final class InvalidComponentException extends InlayException implements PermanentFailure {
 
+    /** Creates the exception. */
     public InvalidComponentException(String message) {
         super(CommonError.BAD_REQUEST, message);
     }

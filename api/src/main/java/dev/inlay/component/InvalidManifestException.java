@@ -10,6 +10,7 @@ public final class InvalidManifestException extends InlayException {
 
     private final transient List<Fault> faults;
 
+    /** Creates the exception. */
     public InvalidManifestException(List<Fault> faults) {
         super(
                 CommonError.BAD_REQUEST,
@@ -17,6 +18,7 @@ public final class InvalidManifestException extends InlayException {
         this.faults = List.copyOf(faults);
     }
 
+    /** The faults of all manifests. */
     public List<Fault> faults() {
         return faults;
     }

@@ -28,6 +28,7 @@ public record MetadataField(
 
     /** The formats of values. */
     public enum Kind {
+        /** Any text. */
         STRING,
         /** One of true, false, t, f, 1, 0, y, n, yes, no, on, off; in any case. */
         BOOL,
@@ -41,22 +42,27 @@ public record MetadataField(
         AES_KEY
     }
 
+    /** An optional field with any text. */
     public static MetadataField string(String name) {
         return of(name, Kind.STRING);
     }
 
+    /** An optional field that is true or false. */
     public static MetadataField bool(String name) {
         return of(name, Kind.BOOL);
     }
 
+    /** An optional field with a whole number. */
     public static MetadataField number(String name) {
         return of(name, Kind.NUMBER);
     }
 
+    /** An optional field with a duration. */
     public static MetadataField duration(String name) {
         return of(name, Kind.DURATION);
     }
 
+    /** An optional field with a key for AES in hexadecimal digits. */
     public static MetadataField aesKey(String name) {
         return of(name, Kind.AES_KEY);
     }
@@ -65,6 +71,7 @@ public record MetadataField(
         return new MetadataField(name, kind, false, null, Set.of(), false, List.of(), null);
     }
 
+    /** This field, which a manifest must set. */
     public MetadataField asRequired() {
         return new MetadataField(name, kind, true, defaultValue, allowed, sensitive, aliases, daprMissingMessage);
     }
@@ -74,19 +81,23 @@ public record MetadataField(
         return new MetadataField(name, kind, true, defaultValue, allowed, sensitive, aliases, missing);
     }
 
+    /** This field with the value that applies if a manifest sets none. */
     public MetadataField withDefault(String value) {
         return new MetadataField(name, kind, required, value, allowed, sensitive, aliases, daprMissingMessage);
     }
 
+    /** This field with its only valid values, in any case. */
     public MetadataField oneOf(String... values) {
         return new MetadataField(
                 name, kind, required, defaultValue, Set.of(values), sensitive, aliases, daprMissingMessage);
     }
 
+    /** This field, whose value no message shows. */
     public MetadataField asSensitive() {
         return new MetadataField(name, kind, required, defaultValue, allowed, true, aliases, daprMissingMessage);
     }
 
+    /** This field with other names that a manifest may use. */
     public MetadataField withAliases(String... names) {
         return new MetadataField(
                 name, kind, required, defaultValue, allowed, sensitive, List.of(names), daprMissingMessage);

@@ -4,6 +4,7 @@ package dev.inlay.component;
 /** An item of {@code spec.metadata}, or of a similar list: a name, and a value or a reference to one. */
 public sealed interface MetadataItem {
 
+    /** The name of the field. */
     String name();
 
     /** A value in the manifest. It may contain templates such as {@code {appID}}. */

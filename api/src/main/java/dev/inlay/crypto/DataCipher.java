@@ -21,7 +21,11 @@ public enum DataCipher {
         return standardName;
     }
 
-    /** The number in the header of a message. */
+    /**
+     * The number in the header of a message.
+     *
+     * @return the number
+     */
 public int id() {
         return id;
     }

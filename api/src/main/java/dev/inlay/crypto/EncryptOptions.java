@@ -65,26 +65,39 @@ public final class EncryptOptions {
         return new EncryptOptions(keyName, algorithm, cipher, "");
     }
 
-public static String checked(String keyName) {
+/**
+     * Checks the name of a key, which must not be empty.
+     *
+     * @param keyName the name of the key
+     * @return the name
+     */
+    public static String checked(String keyName) {
         if (keyName.isEmpty()) {
             throw new IllegalArgumentException("the key name is empty (expected: the name of a key of the provider)");
         }
         return keyName;
     }
 
-public String keyName() {
+/** {@return the name of the key that wraps the key of the data} */
+    public String keyName() {
         return keyName;
     }
 
-public KeyWrapAlgorithm algorithm() {
+/** {@return the algorithm that wraps the key of the data} */
+    public KeyWrapAlgorithm algorithm() {
         return algorithm;
     }
 
-public DataCipher cipher() {
+/** {@return the cipher of the data} */
+    public DataCipher cipher() {
         return cipher;
     }
 
-    /** Empty for none. */
+    /**
+     * Empty for none.
+     *
+     * @return the name
+     */
 public String storedKeyName() {
         return storedKeyName;
     }

@@ -30,7 +30,11 @@ public enum KeyWrapAlgorithm {
         return standardName;
     }
 
-    /** The number in the header of a message. */
+    /**
+     * The number in the header of a message.
+     *
+     * @return the number
+     */
 public int id() {
         return id;
     }

@@ -9,7 +9,11 @@ import dev.inlay.error.InlayException;
  */
 public final class UnusableKeyException extends InlayException {
 
-    /** @param message names the key and what is wrong with it, without key material */
+    /**
+     * Creates the exception.
+     *
+     * @param message names the key and what is wrong with it, without key material
+     */
     public UnusableKeyException(String message) {
         super(CryptoError.KEY, message);
     }

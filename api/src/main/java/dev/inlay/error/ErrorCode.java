@@ -69,39 +69,69 @@ public interface ErrorCode {
 
     /** The building block an error belongs to. */
     enum Category {
+        /** The state API. */
         STATE,
+        /** Service invocation. */
         SERVICE_INVOCATION,
+        /** The secrets API. */
         SECRET,
+        /** Publish and subscribe. */
         PUBSUB,
+        /** Bindings. */
         BINDING,
+        /** The configuration API. */
         CONFIGURATION,
+        /** Locks. */
         LOCK,
+        /** Cryptography. */
         CRYPTO,
+        /** Actors. */
         ACTOR,
+        /** Jobs. */
         JOB,
+        /** Language models. */
         CONVERSATION,
+        /** Health checks. */
         HEALTH,
+        /** No particular building block. */
         COMMON,
+        /** Workflows. */
         WORKFLOW
     }
 
     /** gRPC status codes. */
     enum GrpcStatus {
+        /** gRPC's status {@code CANCELLED}. */
         CANCELLED(1),
+        /** gRPC's status {@code UNKNOWN}. */
         UNKNOWN(2),
+        /** gRPC's status {@code INVALID_ARGUMENT}. */
         INVALID_ARGUMENT(3),
+        /** gRPC's status {@code DEADLINE_EXCEEDED}. */
         DEADLINE_EXCEEDED(4),
+        /** gRPC's status {@code NOT_FOUND}. */
         NOT_FOUND(5),
+        /** gRPC's status {@code ALREADY_EXISTS}. */
         ALREADY_EXISTS(6),
+        /** gRPC's status {@code PERMISSION_DENIED}. */
         PERMISSION_DENIED(7),
+        /** gRPC's status {@code RESOURCE_EXHAUSTED}. */
         RESOURCE_EXHAUSTED(8),
+        /** gRPC's status {@code FAILED_PRECONDITION}. */
         FAILED_PRECONDITION(9),
+        /** gRPC's status {@code ABORTED}. */
         ABORTED(10),
+        /** gRPC's status {@code OUT_OF_RANGE}. */
         OUT_OF_RANGE(11),
+        /** gRPC's status {@code UNIMPLEMENTED}. */
         UNIMPLEMENTED(12),
+        /** gRPC's status {@code INTERNAL}. */
         INTERNAL(13),
+        /** gRPC's status {@code UNAVAILABLE}. */
         UNAVAILABLE(14),
+        /** gRPC's status {@code DATA_LOSS}. */
         DATA_LOSS(15),
+        /** gRPC's status {@code UNAUTHENTICATED}. */
         UNAUTHENTICATED(16);
 
         private final int number;
@@ -124,7 +154,9 @@ public interface ErrorCode {
      */
     record Reason(String text, List<String> facts) {
 
+        /** The app id. */
         public static final String APP_ID = "appID";
+        /** The namespace. */
         public static final String NAMESPACE = "namespace";
 
         static Reason of(String text, String... facts) {

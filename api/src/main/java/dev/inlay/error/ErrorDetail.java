@@ -22,6 +22,7 @@ public sealed interface ErrorDetail {
 
         private static final String DAPR = "dapr.io";
 
+        /** Creates the detail in Dapr's domain. */
         public Info(String reason, @Nullable Map<String, String> metadata) {
             this(DAPR, reason, metadata);
         }
@@ -35,6 +36,7 @@ public sealed interface ErrorDetail {
      */
     record Resource(String type, String name, String owner, String description) implements ErrorDetail {
 
+        /** Creates the detail without an owner and a description. */
         public Resource(String type, String name) {
             this(type, name, "", "");
         }

@@ -10,8 +10,13 @@ import dev.inlay.error.InlayException;
  */
 public final class UncertainCallException extends InlayException {
 
-    /** @param last the error of the last attempt, whose code and status are kept */
-public UncertainCallException(InlayException last, String message) {
+    /**
+     * Creates the exception.
+     *
+     * @param last the error of the last attempt, whose code and status are kept
+     * @param message the message
+     */
+    public UncertainCallException(InlayException last, String message) {
         super(last.code(), last.httpStatus(), last.grpcStatus(), message, last);
     }
 }

@@ -21,7 +21,14 @@ public final class JobException extends InlayException {
         super(code, httpStatus, grpcStatus, text, cause);
     }
 
-public static JobException of(JobError code, JobSchedulerException cause) {
+/**
+     * Creates the exception for a failed call of the scheduler.
+     *
+     * @param code the error code
+     * @param cause the cause
+     * @return the exception
+     */
+    public static JobException of(JobError code, JobSchedulerException cause) {
         if (code != JobError.SCHEDULE) {
             return new JobException(code, code.httpStatus(), code.grpcStatus(), cause);
         }
@@ -33,14 +40,26 @@ public static JobException of(JobError code, JobSchedulerException cause) {
         };
     }
 
-    /** For an operation that Dapr has no text for. */
+    /**
+     * For an operation that Dapr has no text for.
+     *
+     * @param code the error code
+     * @param attempt what the caller has tried to do
+     * @param cause the cause
+     * @return the exception
+     */
 public static InlayException of(JobError code, String attempt, JobSchedulerException cause) {
         InlayException explained = CallerErrors.explain(of(code, cause), attempt);
         return new JobException(
                 code, explained.httpStatus(), explained.grpcStatus(), ErrorMessages.of(explained), cause);
     }
 
-    /** Whether there is already a job with the same name. */
+    /**
+     * Whether there is already a job with the same name.
+     *
+     * @param error the failure of a call
+     * @return whether a job with that name exists
+     */
 public static boolean isDuplicate(Throwable error) {
         return error instanceof JobException job && job.grpcStatus() == GrpcStatus.ALREADY_EXISTS;
     }

@@ -12,8 +12,15 @@ public final class ScheduledJob {
     private final byte[] data;
     private final JsonCodec json;
 
-    /** @param data as JSON; empty for none */
-public ScheduledJob(String name, JobOptions options, byte[] data, JsonCodec json) {
+    /**
+     * Creates a snapshot.
+     *
+     * @param data as JSON; empty for none
+     * @param name the name of the job
+     * @param options its schedule
+     * @param json the codec that converts the data
+     */
+    public ScheduledJob(String name, JobOptions options, byte[] data, JsonCodec json) {
         this.name = name;
         this.options = options;
         this.data = data;

@@ -1,6 +1,6 @@
 package dev.inlay.job;
 
-import dev.inlay.internal.support.TaskLabels;
+import dev.inlay.internal.support.StoredLabels;
 import dev.inlay.internal.support.Engine;
 import java.time.Duration;
 import java.time.Instant;
@@ -80,7 +80,7 @@ public final class TaskOptions {
      * @return the new options
      */
     public TaskOptions withLabel(String label) {
-        String stored = TaskLabels.stored(Objects.requireNonNull(label, "the label of a task is null"));
+        String stored = StoredLabels.of(Objects.requireNonNull(label, "the label of a task is null"));
         if (stored.isEmpty()) {
             throw new IllegalArgumentException(
                     "the label of a task is blank (expected: a text, as 'Mail for order 4711')");
@@ -120,7 +120,8 @@ public final class TaskOptions {
                 Objects.requireNonNull(concurrencyKey, "the concurrency key of a task is null"));
     }
 
-public JobOptions schedule() {
+/** {@return the due time as the options of a job} */
+    public JobOptions schedule() {
         return schedule;
     }
 

@@ -125,27 +125,33 @@ public final class TaskQuery {
         return value;
     }
 
-public @Nullable TaskState state() {
+/** {@return the state of the tasks, or {@code null} for all states} */
+    public @Nullable TaskState state() {
         return state;
     }
 
-public String method() {
+/** {@return the name of the method, or an empty text for all methods} */
+    public String method() {
         return method;
     }
 
-public String text() {
+/** {@return the text that is looked for, which may be empty} */
+    public String text() {
         return text;
     }
 
-public int limit() {
+/** {@return the largest number of tasks on a page} */
+    public int limit() {
         return limit;
     }
 
-public String pageToken() {
+/** {@return the token of the page, which is empty for the first page} */
+    public String pageToken() {
         return pageToken;
     }
 
-public boolean hasArguments() {
+/** {@return whether the arguments of tasks are searched and returned} */
+    public boolean hasArguments() {
         return withArguments;
     }
 

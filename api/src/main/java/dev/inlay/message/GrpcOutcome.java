@@ -50,6 +50,7 @@ public record GrpcOutcome(int code, String message, List<Detail> details) {
         return NAMES[code];
     }
 
+    /** Copies the details. */
     public GrpcOutcome {
         details = List.copyOf(details);
     }
@@ -62,6 +63,7 @@ public record GrpcOutcome(int code, String message, List<Detail> details) {
      */
     public record Detail(String type, byte[] value) {}
 
+    /** Whether the call has succeeded. */
     public boolean isOk() {
         return code == 0;
     }

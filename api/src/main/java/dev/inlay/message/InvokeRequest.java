@@ -24,35 +24,43 @@ public record InvokeRequest(
         MessageBody body,
         @Nullable String plainMethod) {
 
+    /** Removes a slash before the method. */
     public InvokeRequest {
         method = method.startsWith("/") ? method.substring(1) : method;
     }
 
+    /** Creates a request whose caller is not known. */
     public InvokeRequest(
             String appId, String verb, String method, String query, MessageHeaders headers, MessageBody body) {
         this(appId, verb, method, query, headers, body, null);
     }
 
+    /** Creates a request without a query, headers and a body. */
     public InvokeRequest(String appId, String verb, String method) {
         this(appId, verb, method, "", MessageHeaders.empty(), MessageBody.empty());
     }
 
+    /** The value of the header {@code Content-Type}. */
     public @Nullable String contentType() {
         return headers.first("content-type");
     }
 
+    /** This request with other headers. */
     public InvokeRequest withHeaders(MessageHeaders newHeaders) {
         return new InvokeRequest(appId, verb, method, query, newHeaders, body, plainMethod);
     }
 
+    /** This request with one value for a header. */
     public InvokeRequest withHeader(String name, String value) {
         return withHeaders(headers.toBuilder().set(name, value).build());
     }
 
+    /** This request with another body. */
     public InvokeRequest withBody(MessageBody newBody) {
         return new InvokeRequest(appId, verb, method, query, headers, newBody, plainMethod);
     }
 
+    /** This request with another path. */
     public InvokeRequest withMethod(String newMethod) {
         return new InvokeRequest(appId, verb, newMethod, query, headers, body);
     }
@@ -105,10 +113,12 @@ public record InvokeRequest(
         return plainMethod != null && plainMethod.startsWith("/") ? "/" : "";
     }
 
+    /** This request with another HTTP method. */
     public InvokeRequest withVerb(String newVerb) {
         return new InvokeRequest(appId, newVerb, method, query, headers, body, plainMethod);
     }
 
+    /** This request with another query. */
     public InvokeRequest withQuery(String newQuery) {
         return new InvokeRequest(appId, verb, method, newQuery, headers, body, plainMethod);
     }

@@ -27,10 +27,12 @@ public record InvokeResponse(
         return status >= 200 && status < 300;
     }
 
+    /** This response with other headers. */
     public InvokeResponse withHeaders(MessageHeaders newHeaders) {
         return new InvokeResponse(status, newHeaders, body, grpc);
     }
 
+    /** This response with another body. */
     public InvokeResponse withBody(MessageBody newBody) {
         return new InvokeResponse(status, headers, newBody, grpc);
     }

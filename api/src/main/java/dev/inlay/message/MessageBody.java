@@ -33,6 +33,7 @@ public final class MessageBody {
         this.type = type;
     }
 
+    /** A body without bytes. */
     public static MessageBody empty() {
         return EMPTY;
     }

@@ -28,10 +28,12 @@ public final class MessageHeaders {
         this.values = values;
     }
 
+    /** No headers. */
     public static MessageHeaders empty() {
         return EMPTY;
     }
 
+    /** Creates a builder without headers. */
     public static Builder builder() {
         return new Builder();
     }
@@ -59,6 +61,7 @@ public final class MessageHeaders {
         return index < 0 ? List.of() : values[index];
     }
 
+    /** Whether a header has a value. */
     public boolean contains(String name) {
         return indexOf(names, hashes, names.length, name, hash(name)) >= 0;
     }
@@ -212,6 +215,7 @@ public final class MessageHeaders {
             }
         }
 
+        /** The headers so far. */
         public MessageHeaders build() {
             return size == 0
                     ? EMPTY

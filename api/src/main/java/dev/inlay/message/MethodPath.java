@@ -248,7 +248,8 @@ public record MethodPath(String decoded, String encoded) {
         return encode(withoutLeadingSlashes(path), true);
     }
 
-public static String encode(String path, boolean keepEncoded) {
+/** Percent-encodes a path. With {@code keepEncoded}, what is encoded already stays as it is. */
+    public static String encode(String path, boolean keepEncoded) {
         if (isPlain(path)) {
             return path;
         }

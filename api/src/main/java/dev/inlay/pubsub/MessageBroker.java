@@ -84,6 +84,7 @@ public interface MessageBroker extends Component {
     @FunctionalInterface
     interface MessageHandler {
 
+        /** Handles one message. */
         Mono<Void> handle(BrokerMessage message);
     }
 }

@@ -17,6 +17,7 @@ import reactor.core.publisher.Mono;
 public record SubscribeRequest(
         String topic, String group, Map<String, String> metadata, int batchSize, Mono<Void> stop) {
 
+    /** Copies the metadata. */
     public SubscribeRequest {
         metadata = Map.copyOf(metadata);
     }

@@ -7,6 +7,7 @@ import dev.inlay.error.InlayException;
 /** The circuit breaker rejected the call, because its target has failed too often. */
 public final class CircuitBreakerOpenException extends InlayException {
 
+    /** Creates the exception. */
     public CircuitBreakerOpenException(String circuitBreaker) {
         super(
                 CommonError.INTERNAL,

@@ -9,6 +9,7 @@ import java.time.Duration;
 /** An operation exceeded the timeout of its policy. */
 public final class OperationTimeoutException extends InlayException {
 
+    /** Creates the exception. */
     public OperationTimeoutException(String operation, Duration timeout) {
         super(
                 CommonError.INTERNAL,

@@ -6,14 +6,18 @@ public record StatusCode(Protocol protocol, int code) {
 
     /** The protocol that defines the code. */
     public enum Protocol {
+        /** A status of HTTP. */
         HTTP,
+        /** A status code of gRPC. */
         GRPC
     }
 
+    /** A status of HTTP. */
     public static StatusCode http(int code) {
         return new StatusCode(Protocol.HTTP, code);
     }
 
+    /** A status code of gRPC. */
     public static StatusCode grpc(int code) {
         return new StatusCode(Protocol.GRPC, code);
     }

@@ -25,11 +25,13 @@ public final class JobSchedulerException extends RuntimeException {
 
     private final Reason reason;
 
+    /** Creates the exception. */
     public JobSchedulerException(Reason reason, String message, @Nullable Throwable cause) {
         super(message, cause);
         this.reason = reason;
     }
 
+    /** Why the call has failed. */
     public Reason reason() {
         return reason;
     }

@@ -38,7 +38,12 @@ public final class BulkStateException extends StateStoreException {
         this(StateError.SAVE, failures);
     }
 
-    /** The failures of a bulk request by key; at least one. */
+    /**
+     * The failures of a bulk request by key; at least one.
+     *
+     * @param code the error code
+     * @param failures the failure of each key
+     */
 public BulkStateException(ErrorCode code, Map<String, Throwable> failures) {
         this(code, etagFailure(failures.values()), failures);
     }
@@ -61,7 +66,12 @@ public BulkStateException(ErrorCode code, Map<String, Throwable> failures) {
         return failures;
     }
 
-    /** The same exception with other failures for its keys. Its message quotes those, and its wire message stays. */
+    /**
+     * The same exception with other failures for its keys. Its message quotes those, and its wire message stays.
+     *
+     * @param mapper converts the failure of a key
+     * @return an exception with the converted failures
+     */
 public InlayException mapFailures(BiFunction<String, Throwable, Throwable> mapper) {
         Map<String, Throwable> mapped = new LinkedHashMap<>(failures);
         mapped.replaceAll(mapper);

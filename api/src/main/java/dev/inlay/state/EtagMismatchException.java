@@ -27,7 +27,13 @@ public final class EtagMismatchException extends StateStoreException {
                 cause);
     }
 
-    /** The same failure with the message of an operation. */
+    /**
+     * The same failure with the message of an operation.
+     *
+     * @param code the error code
+     * @param message the message
+     * @param cause the cause
+     */
 public EtagMismatchException(ErrorCode code, String message, EtagMismatchException cause) {
         super(code, 409, ErrorCode.GrpcStatus.ABORTED, message, cause);
     }

@@ -27,7 +27,13 @@ public final class InvalidEtagException extends StateStoreException {
                 cause);
     }
 
-    /** The same failure with the message of an operation. */
+    /**
+     * The same failure with the message of an operation.
+     *
+     * @param code the error code
+     * @param message the message
+     * @param cause the cause
+     */
 public InvalidEtagException(ErrorCode code, String message, InvalidEtagException cause) {
         super(code, 400, ErrorCode.GrpcStatus.INVALID_ARGUMENT, message, cause);
     }

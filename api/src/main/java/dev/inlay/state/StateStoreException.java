@@ -28,12 +28,25 @@ public class StateStoreException extends InlayException {
         super(code, message, cause);
     }
 
-    /** An exception with error details. */
+    /**
+     * An exception with error details.
+     *
+     * @param code the error code
+     * @param message the message
+     * @param cause the cause
+     * @param details the details for callers of the API
+     */
 public StateStoreException(ErrorCode code, String message, @Nullable Throwable cause, List<ErrorDetail> details) {
         super(code, message, cause, details);
     }
 
-public static StateStoreException notTransactional(String store) {
+/**
+     * Creates the exception for a store that has no transactions.
+     *
+     * @param store the name of the store
+     * @return the exception
+     */
+    public static StateStoreException notTransactional(String store) {
         return new StateStoreException(
                 StateError.STORE_NOT_TRANSACTIONAL,
                 StateError.STORE_NOT_TRANSACTIONAL.text(store),
@@ -65,7 +78,7 @@ public static StateStoreException notTransactional(String store) {
                         new ErrorDetail.Info("DAPR_STATE_TOO_MANY_TRANSACTIONS", sizes)));
     }
 
-    /** Whether the error explains itself completely, so that nothing is to be added on its way to the caller. */
+    /** {@return whether the error explains itself completely, so that nothing is to be added on its way to the caller} */
 public boolean isComplete() {
         return !details().isEmpty();
     }

@@ -44,7 +44,7 @@ public final class StateStoreUnavailableException extends StateStoreException {
         return new StateStoreUnavailableException(code, message, cause, true);
     }
 
-    /** Whether the request has certainly changed nothing. */
+    /** {@return whether the request has certainly changed nothing} */
 public boolean isWithoutEffect() {
         return withoutEffect;
     }

@@ -11,10 +11,12 @@ package dev.inlay.state;
  */
 public record StateValue(byte[] bytes, boolean json) {
 
+    /** A value whose bytes are a JSON document. */
     public static StateValue json(byte[] bytes) {
         return new StateValue(bytes, true);
     }
 
+    /** A value with any bytes. */
     public static StateValue raw(byte[] bytes) {
         return new StateValue(bytes, false);
     }

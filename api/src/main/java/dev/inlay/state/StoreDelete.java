@@ -20,6 +20,7 @@ public record StoreDelete(
         Map<String, String> metadata)
         implements StoreOperation {
 
+    /** Creates a deletion without a condition. */
     public StoreDelete(String key) {
         this(key, null, Concurrency.UNSPECIFIED, Consistency.UNSPECIFIED, Map.of());
     }

@@ -11,6 +11,7 @@ import java.util.Map;
  */
 public record StoreGet(String key, Consistency consistency, Map<String, String> metadata) {
 
+    /** Creates a read with the store's default consistency. */
     public StoreGet(String key) {
         this(key, Consistency.UNSPECIFIED, Map.of());
     }

@@ -12,10 +12,12 @@ import org.jspecify.annotations.Nullable;
 public record StoreGetResult(
         String key, @Nullable StoredValue value, @Nullable Throwable error) {
 
+    /** The result for a key that has a value. */
     public static StoreGetResult found(String key, StoredValue value) {
         return new StoreGetResult(key, value, null);
     }
 
+    /** The result for a key that could not be read. */
     public static StoreGetResult failed(String key, Throwable error) {
         return new StoreGetResult(key, null, error);
     }

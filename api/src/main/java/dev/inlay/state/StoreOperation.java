@@ -11,5 +11,6 @@ public sealed interface StoreOperation permits StoreSet, StoreDelete {
     /** The ETag that the current value must have; null for any. Never empty. */
     @Nullable String etag();
 
+    /** Whether the first or the last write wins. */
     Concurrency concurrency();
 }

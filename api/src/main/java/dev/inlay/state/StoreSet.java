@@ -31,11 +31,13 @@ public record StoreSet(
      */
     public static final String KEEP_EXPIRY = "keepExpiry";
 
+    /** Creates a write without a condition and without an expiry. */
     public StoreSet(String key, StateValue value) {
         this(key, value, null, Concurrency.UNSPECIFIED, Consistency.UNSPECIFIED, null, Map.of());
     }
 
-public StoreSet withValue(StateValue other) {
+/** This write with another value. */
+    public StoreSet withValue(StateValue other) {
         return new StoreSet(key, other, etag, concurrency, consistency, ttl, metadata);
     }
 }

@@ -15,6 +15,7 @@ import org.jspecify.annotations.Nullable;
 public record StoredValue(
         StateValue value, @Nullable String etag, @Nullable Instant expiresAt, Map<String, String> metadata) {
 
+    /** Creates a value that does not expire. */
     public StoredValue(StateValue value, @Nullable String etag) {
         this(value, etag, null, Map.of());
     }

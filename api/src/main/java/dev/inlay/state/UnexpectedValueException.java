@@ -12,6 +12,7 @@ public final class UnexpectedValueException extends StateStoreException {
 
     private final String key;
 
+    /** Creates the exception. */
     public UnexpectedValueException(ExpectedValue expected) {
         super(
                 StateError.TRANSACTION,

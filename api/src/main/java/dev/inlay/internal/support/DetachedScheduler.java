@@ -54,7 +54,7 @@ public final class DetachedScheduler implements Scheduler {
         return new DetachedScheduler(executor);
     }
 
-    static ThreadFactory sharedThreads(String name) {
+    public static ThreadFactory sharedThreads(String name) {
         return DetachedThreads.daemons(work -> new DetachedThread(work, name));
     }
 
@@ -64,7 +64,7 @@ public final class DetachedScheduler implements Scheduler {
         return executor;
     }
 
-    static boolean isCurrentThread() {
+    public static boolean isCurrentThread() {
         return Thread.currentThread() instanceof DetachedThread;
     }
 

@@ -1,5 +1,6 @@
 package dev.inlay.test;
 
+import dev.inlay.internal.boot.ManagedRuntime;
 import dev.inlay.InlayRuntime;
 import dev.inlay.internal.binding.BindingRegistry;
 import dev.inlay.spring.test.TestEvents;
@@ -65,7 +66,7 @@ final class ApplicationReset {
 
     private void resetRuntime(Mono<Void> stores) {
         CompletableFuture<?> done = scheduler
-                .unattended(scheduler.work(() -> "the reset between tests", Mono.defer(() -> runtime.reset(stores))))
+                .unattended(scheduler.work(() -> "the reset between tests", Mono.defer(() -> ManagedRuntime.of(runtime).reset(stores))))
                 .toFuture();
         awaitIdle();
         if (!done.isDone()) {

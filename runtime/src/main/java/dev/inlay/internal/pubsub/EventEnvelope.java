@@ -298,7 +298,7 @@ public final class EventEnvelope {
             case "false", "f", "0", "" -> false;
             default ->
                 throw new IllegalArgumentException(
-                        RAW_PAYLOAD + " value must be a valid boolean: actual is '" + value + "'");
+                        EventMetadata.RAW_PAYLOAD + " value must be a valid boolean: actual is '" + value + "'");
         };
     }
 

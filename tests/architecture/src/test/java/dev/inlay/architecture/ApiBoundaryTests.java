@@ -1,5 +1,6 @@
 package dev.inlay.architecture;
 
+import dev.inlay.internal.boot.MissingModuleException;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.classes;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -19,7 +20,6 @@ import com.tngtech.archunit.lang.ArchCondition;
 import com.tngtech.archunit.lang.ArchRule;
 import com.tngtech.archunit.lang.ConditionEvents;
 import com.tngtech.archunit.lang.SimpleConditionEvent;
-import dev.inlay.annotation.InternalApi;
 import dev.inlay.internal.support.DetachedThreads;
 import java.util.List;
 import java.util.Set;
@@ -40,41 +40,34 @@ class ApiBoundaryTests {
             .that(DescribedPredicate.describe("are API", (JavaClass type) -> isVisible(type) && !isPlumbing(type)))
             .and()
             .resideOutsideOfPackages(NO_LIBRARY)
-            .should(notExpose("plumbing", ApiBoundaryTests::isPlumbing, member -> !isMarked(member)))
+            .should(notExpose("plumbing", ApiBoundaryTests::isPlumbing))
             .because("nobody can use such a signature without plumbing; make the type API, or make the member"
                     + " package-private, or move it to a package named internal");
 
     @ArchTest
     static void theRulesFindPlumbingInEveryPartOfASignature(JavaClasses unused) {
-        JavaClasses leak = new ClassFileImporter().importClasses(Leak.class, Plumbing.class);
+        JavaClasses leak = new ClassFileImporter().importClasses(Leak.class);
 
-        assertThat(violations(notExpose("plumbing", ApiBoundaryTests::isPlumbing, member -> !isMarked(member)), leak))
-                .hasSize(5)
-                .noneMatch(violation -> violation.contains("marked"));
+        assertThat(violations(notExpose("plumbing", ApiBoundaryTests::isPlumbing), leak))
+                .hasSize(5);
     }
 
     private static List<String> violations(ArchCondition<JavaClass> condition, JavaClasses classes) {
         return classes().should(condition).evaluate(classes).getFailureReport().getDetails();
     }
 
-    @InternalApi
-    static class Plumbing extends Exception {}
+    interface Leak extends Iterable<MissingModuleException> {
+        MissingModuleException CONSTANT = MissingModuleException.network("A test");
 
-    interface Leak extends Iterable<Plumbing> {
-        Plumbing CONSTANT = new Plumbing();
-
-        List<? extends Plumbing> result();
+        List<? extends MissingModuleException> result();
 
         void parameter(DetachedThreads[] threads);
 
-        void failure() throws Plumbing;
-
-        @InternalApi
-        Plumbing marked();
+        void failure() throws MissingModuleException;
     }
 
     private static ArchCondition<JavaClass> notExpose(
-            String description, Predicate<JavaClass> isHidden, Predicate<JavaMember> isChecked) {
+            String description, Predicate<JavaClass> isHidden) {
         return new ArchCondition<>("not have " + description + " in their signatures") {
             @Override
             public void check(JavaClass type, ConditionEvents events) {
@@ -87,7 +80,6 @@ class ApiBoundaryTests {
                 type.getMembers().stream()
                         .filter(member ->
                                 isOpen(member) && !member.getModifiers().contains(JavaModifier.SYNTHETIC))
-                        .filter(isChecked)
                         .forEach(member -> report(member.getFullName(), signature(member), events));
             }
 
@@ -116,17 +108,7 @@ class ApiBoundaryTests {
                 && type.getEnclosingClass().map(ApiBoundaryTests::isVisible).orElse(true);
     }
 
-    private static boolean isMarked(JavaMember member) {
-        return member.isAnnotatedWith(InternalApi.class);
-    }
-
-    private static boolean isInternal(JavaClass type) {
-        return type.getPackageName().matches("dev\\.inlay(\\..+)?\\.internal(\\..+)?");
-    }
-
     private static boolean isPlumbing(JavaClass type) {
-        return isInternal(type)
-                || type.isAnnotatedWith(InternalApi.class)
-                || type.getEnclosingClass().map(ApiBoundaryTests::isPlumbing).orElse(false);
+        return type.getPackageName().matches("dev\\.inlay(\\..+)?\\.internal(\\..+)?");
     }
 }

@@ -36,7 +36,7 @@ import org.junit.jupiter.api.Test;
 class ApiJavadocTests {
 
     private static final Pattern API_PACKAGES =
-            Pattern.compile("(runtime|platform-starter/\\w+)/src/main/java/dev/inlay/"
+            Pattern.compile("(api|platform-starter/\\w+)/src/main/java/dev/inlay/"
                     + "(actor|binding|configuration|conversation|crypto|invoke|job|lock|pubsub|secret|state|test|workflow"
                     + "|spring/(configuration|data|invoke|outbox|test))/\\w+\\.java");
 
@@ -57,6 +57,14 @@ class ApiJavadocTests {
     }
 
     @Test
+    void everyOtherTypeAndMemberOfTheApiModuleIsDescribed() throws IOException {
+        List<Source> api = Sources.read(path -> path.startsWith("api/src/main/") && !path.contains("/internal/"));
+
+        assertThat(api).anyMatch(source -> source.path().endsWith("/StateStore.java"));
+        assertThat(gaps(api)).noneMatch(gap -> gap.endsWith(": description"));
+    }
+
+    @Test
     void eachKindOfGapIsFound() throws IOException {
         String text = """
                 /** A client. */
@@ -67,8 +75,6 @@ class ApiJavadocTests {
                     String name();
                     /** @param key the key */
                     void delete(String key);
-                    @InternalApi
-                    void plumbing();
                     /** An entry. */
                     record Entry(String key) {}
                     enum Mode { FAST }
@@ -159,7 +165,7 @@ class ApiJavadocTests {
             return isVisible
                     && modifiers.getAnnotations().stream()
                             .map(annotation -> annotation.getAnnotationType().toString())
-                            .noneMatch(Set.of("InternalApi", "Override")::contains);
+                            .noneMatch("Override"::equals);
         }
 
         private void require(TreePath path, String name, List<String> tags) {

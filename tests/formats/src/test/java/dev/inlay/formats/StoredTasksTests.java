@@ -1,11 +1,11 @@
 package dev.inlay.formats;
 
+import dev.inlay.internal.boot.ManagedRuntime;
 import static dev.inlay.formats.LoadedStore.LIMIT;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
-import dev.inlay.InlayRuntime;
 import dev.inlay.codec.TypeRef;
 import dev.inlay.formats.tasks.Mailer;
 import dev.inlay.internal.app.AppHealth;
@@ -51,7 +51,7 @@ class StoredTasksTests {
     void theBackOffThePauseTheRateAndTheRunsOpenWithAllTheirFields(
             String release, Instant retry, String run, String instance) throws Exception {
         try (LoadedStore store = new LoadedStore(release + FIXTURE, folder, NOTHING_DUE)) {
-            InlayRuntime runtime = store.start(store.manifest());
+            ManagedRuntime runtime = store.start(store.manifest());
             BlockingJobClient jobs = runtime.client(JobClient.class).blocking();
 
             assertThat(jobs.status(TASK)).isEqualTo(new JobStatus(TASK, METHOD, JobStatus.State.SCHEDULED, retry, 1));
@@ -91,7 +91,7 @@ class StoredTasksTests {
     @ValueSource(strings = {"after-89d4ba38", "29c4e4d7"})
     void theSchedulesContinueWithSpringsMeaning(String release) throws Exception {
         try (LoadedStore store = new LoadedStore(release + FIXTURE, folder, "2026-11-03T08:30:00Z")) {
-            InlayRuntime runtime = store.start(store.manifest());
+            ManagedRuntime runtime = store.start(store.manifest());
             JobClient client = runtime.client(JobClient.class);
             client.handle("digest", TypeRef.of(String.class), data -> Mono.empty());
             client.handle("sweep", TypeRef.of(String.class), data -> Mono.empty());
@@ -116,7 +116,7 @@ class StoredTasksTests {
             String runs = newer(store.text(RUNS), isInContent);
             store.replace(RATE, rate);
             store.replace(RUNS, runs);
-            InlayRuntime runtime = store.start(store.manifest());
+            ManagedRuntime runtime = store.start(store.manifest());
 
             assertThatThrownBy(() -> takeStart(runtime).block(LIMIT))
                     .hasMessageContainingAll("format version 99", "up to 1", "cure:");
@@ -138,7 +138,7 @@ class StoredTasksTests {
         return Objects.requireNonNull(jobs.status(name));
     }
 
-    private static Mono<StartRate.Grant> takeStart(InlayRuntime runtime) {
+    private static Mono<StartRate.Grant> takeStart(ManagedRuntime runtime) {
         return runtime.client(JobRegistry.class)
                 .control(ControlCall.TAKE_STARTS, new StartRate(METHOD, Duration.ofHours(1), "test", false));
     }

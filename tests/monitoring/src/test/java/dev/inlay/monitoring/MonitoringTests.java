@@ -1,5 +1,6 @@
 package dev.inlay.monitoring;
 
+import dev.inlay.internal.boot.ManagedRuntime;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 import static org.awaitility.Awaitility.await;
@@ -83,7 +84,7 @@ class MonitoringTests {
 
     /** A turn is stuck only after 30 seconds, and a cluster or an input binding needs a server. The meters are the real ones. */
     private static void reportWhatIsCostlyToCause() {
-        Telemetry telemetry = shop.getBean(InlayRuntime.class).api(() -> {}).telemetry();
+        Telemetry telemetry = ManagedRuntime.of(shop.getBean(InlayRuntime.class)).api(() -> {}).telemetry();
         telemetry.actorListener().stuckTurnsChanged("Cart", 1);
         FailureListener.of(telemetry).deadLetterForwarded("queue");
         ClusterMeters.register(() -> new ClusterStatus(true, List.of(), null), shop.getBean(MeterRegistry.class));

@@ -1,5 +1,6 @@
 package com.example.copies;
 
+import dev.inlay.internal.boot.ManagedRuntime;
 import static com.example.runs.Instance.LIMIT;
 import static com.example.runs.Instance.eventually;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -107,7 +108,7 @@ class CopiedDatabaseTests {
         Dump.of(database(production)).restoreInto(database(staging));
 
         await().atMost(LIMIT)
-                .until(() -> staging.bean(InlayRuntime.class)
+                .until(() -> ManagedRuntime.of(staging.bean(InlayRuntime.class))
                                 .clusterStatus()
                                 .members()
                                 .size()
@@ -131,7 +132,7 @@ class CopiedDatabaseTests {
         production.jobs().enqueue(Mails.class, mails -> mails.send("to a customer"));
         production.workflows().start(Purchase.class, "tea", Purchase::run);
         wallet(production).deposit(100);
-        production.bean(InlayRuntime.class).stopInbound().block(LIMIT);
+        ManagedRuntime.of(production.bean(InlayRuntime.class)).stopInbound().block(LIMIT);
         production.bean(PublishClient.class).blocking().publish("pubsub", "orders", "tea");
 
         Dump.of(database(production)).restoreInto(database(staging), statementsOfTheGuide(server));

@@ -1,5 +1,6 @@
 package com.example.yard;
 
+import dev.inlay.internal.boot.ManagedRuntime;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -206,7 +207,7 @@ class OddInstanceTests {
         server.context().close();
 
         assertThat(successor.hostsOfShelves()).containsOnly("successor");
-        assertThat(successor.runtime().clusterStatus()).isNull();
+        assertThat(ManagedRuntime.of(successor.runtime()).clusterStatus()).isNull();
         successor.order("4");
         awaitOrders("3", "4");
         await().atMost(LIMIT).until(() -> successor.jobs().blocking().get("mail-later") != null);
@@ -255,7 +256,7 @@ class OddInstanceTests {
 
         await().during(Duration.ofSeconds(6))
                 .atMost(LIMIT)
-                .until(() -> command.runtime().clusterStatus() != null);
+                .until(() -> ManagedRuntime.of(command.runtime()).clusterStatus() != null);
         assertThat(command.hostsOfShelves()).containsOnly("server");
     }
 }

@@ -11,7 +11,14 @@ public final class MissingTableException extends RuntimeException {
 
     private static final long serialVersionUID = 1L;
 
-public MissingTableException(String table, String statements, @Nullable Throwable cause) {
+/**
+     * Creates the exception.
+     *
+     * @param table the name of the table
+     * @param statements the statements that create the table
+     * @param cause the cause
+     */
+    public MissingTableException(String table, String statements, @Nullable Throwable cause) {
         super(
                 "the application's database has no table " + table
                         + " that can be used (cure: create it in a migration as below, or set"
@@ -19,7 +26,13 @@ public MissingTableException(String table, String statements, @Nullable Throwabl
                 cause);
     }
 
-public MissingTableException(MissingTableException missing, String moreStatements) {
+/**
+     * Creates the exception.
+     *
+     * @param missing the exception for another table
+     * @param moreStatements the statements that create a further table
+     */
+    public MissingTableException(MissingTableException missing, String moreStatements) {
         super(missing.getMessage() + "\n" + moreStatements, missing.getCause());
     }
 
@@ -27,7 +40,15 @@ public MissingTableException(MissingTableException missing, String moreStatement
         super(message, cause);
     }
 
-public static MissingTableException ofForeignTable(String table, String statements, Throwable cause) {
+/**
+     * Creates the exception for a table of the application that has the name of one of Inlay.
+     *
+     * @param table the name of the table
+     * @param statements the statements that create the table
+     * @param cause the cause
+     * @return the exception
+     */
+    public static MissingTableException ofForeignTable(String table, String statements, Throwable cause) {
         return new MissingTableException(
                 "the application's database already has a table " + table
                         + " that is not Inlay's, since it lacks some of the"

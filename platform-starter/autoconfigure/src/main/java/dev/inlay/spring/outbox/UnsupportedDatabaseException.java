@@ -6,7 +6,12 @@ public final class UnsupportedDatabaseException extends RuntimeException {
 
     private static final long serialVersionUID = 1L;
 
-public UnsupportedDatabaseException(String product) {
+/**
+     * Creates the exception.
+     *
+     * @param product the name of the database product
+     */
+    public UnsupportedDatabaseException(String product) {
         super("the outbox and the inbox do not support the database " + product
                 + " (expected: PostgreSQL, MySQL, MariaDB or H2)");
     }

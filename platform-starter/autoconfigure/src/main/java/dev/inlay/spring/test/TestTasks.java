@@ -86,12 +86,14 @@ public final class TestTasks {
         log.forgetCalls();
     }
 
-public void beginTest() {
+/** Prepares the bean for a test. Inlay calls this method. */
+    public void beginTest() {
         clear();
         keys.beginTest();
     }
 
-public void endTest() {
+/** Deletes the tasks that a test has held. Inlay calls this method. */
+    public void endTest() {
         keys.endTest();
         deleteHeld();
     }

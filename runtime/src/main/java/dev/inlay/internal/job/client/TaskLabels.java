@@ -1,6 +1,6 @@
 package dev.inlay.internal.job.client;
 
-import dev.inlay.internal.support.TaskLabels;
+import dev.inlay.internal.support.StoredLabels;
 import dev.inlay.internal.job.control.TaskText;
 import dev.inlay.internal.job.model.DataTypes;
 import dev.inlay.internal.job.model.TaskNames;
@@ -25,7 +25,7 @@ final class TaskLabels {
         String label = options.label();
         String type = key == null || TaskNames.keyOf(name) != null
                 ? dataType
-                : DataTypes.withEntry(dataType, TaskText.KEY, TaskLabels.stored(key));
+                : DataTypes.withEntry(dataType, TaskText.KEY, StoredLabels.of(key));
         if (label != null) {
             type = DataTypes.withEntry(type, TaskText.LABEL, label);
             registry.tasks().indexLabel(name, type);

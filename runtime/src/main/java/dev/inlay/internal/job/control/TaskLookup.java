@@ -1,6 +1,6 @@
 package dev.inlay.internal.job.control;
 
-import dev.inlay.internal.support.TaskLabels;
+import dev.inlay.internal.support.StoredLabels;
 import dev.inlay.internal.job.model.KeyRange;
 import dev.inlay.internal.job.model.SearchTags;
 import dev.inlay.internal.job.model.TaskNames;
@@ -58,7 +58,7 @@ record TaskLookup(ApplicationStore store) {
      */
     Flux<JobListing.Listed> candidates(TaskFilter filter, Runnable cut) {
         String text = filter.text().strip();
-        String tag = SearchTags.of(TaskLabels.stored(text));
+        String tag = SearchTags.of(StoredLabels.of(text));
         List<String> tags = List.of(tag, SearchTags.ofMainWord(text));
         Flux<String> ofTasks = methods().filter(filter::hasMethod).concatMapIterable(method -> Stream.concat(
                         Stream.of(TaskNames.of(method, filter.text())),

@@ -31,7 +31,7 @@ public final class RejectingApplication implements AutoCloseable {
     /** The name of its broker. */
     public static final String PUBSUB = "pubsub";
 
-    static final String TYPE = "pubsub.under-test";
+    public static final String TYPE = "pubsub.under-test";
 
     private final ManagedRuntime runtime;
 
@@ -53,7 +53,7 @@ public final class RejectingApplication implements AutoCloseable {
     }
 
     /** Makes a dead letter of an event that has a time to live, and its id as key. */
-    void reject(String topic, String id) {
+    public void reject(String topic, String id) {
         PublishOptions options = PublishOptions.DEFAULT
                 .withMetadata("cloudevent.id", id)
                 .withKey(id)
@@ -71,7 +71,7 @@ public final class RejectingApplication implements AutoCloseable {
         runtime.stop().block(Calls.TIMEOUT);
     }
 
-    record Factory(MessageBroker broker) implements ComponentFactory {
+    public record Factory(MessageBroker broker) implements ComponentFactory {
 
         @Override
         public String type() {

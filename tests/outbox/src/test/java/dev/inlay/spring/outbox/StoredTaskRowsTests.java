@@ -1,10 +1,10 @@
 package dev.inlay.spring.outbox;
 
+import dev.inlay.internal.boot.ManagedRuntime;
 import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import dev.inlay.InlayRuntime;
 import dev.inlay.RuntimeOptions;
 import dev.inlay.component.ComponentManifest;
 import dev.inlay.component.ResourceSource;
@@ -50,7 +50,7 @@ class StoredTaskRowsTests {
             new DriverManagerDataSource("jdbc:h2:mem:" + UUID.randomUUID() + ";DB_CLOSE_DELAY=-1", "sa", "");
     private final JdbcTemplate sql = new JdbcTemplate(h2);
     private final JdbcDatabase database = new JdbcDatabase(h2, false, true);
-    private final InlayRuntime runtime = new RuntimeBuilder(
+    private final ManagedRuntime runtime = new RuntimeBuilder(
                     RuntimeOptions.of("shop").withHostAddress("127.0.0.1"))
             .time(time)
             .component(ComponentManifest.of(

@@ -1,5 +1,6 @@
 package dev.inlay.spring.actor;
 
+import dev.inlay.internal.boot.ManagedRuntime;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.mockito.ArgumentMatchers.any;
 import static org.mockito.ArgumentMatchers.anyCollection;
@@ -9,7 +10,6 @@ import static org.mockito.Mockito.mock;
 import static org.mockito.Mockito.verify;
 import static org.mockito.Mockito.when;
 
-import dev.inlay.InlayRuntime;
 import dev.inlay.actor.ActorKey;
 import dev.inlay.actor.Reminder;
 import dev.inlay.actor.Timer;
@@ -76,7 +76,7 @@ class ActorRegistrationTests {
     @AutoConfigurationPackage
     static class Application {}
 
-    private final InlayRuntime runtime = mock();
+    private final ManagedRuntime runtime = mock();
     private final ActorRegistry registry = mock();
     private final RawActorClient client = mock();
 
@@ -84,7 +84,7 @@ class ActorRegistrationTests {
             .withConfiguration(AutoConfigurations.of(InlayAutoConfiguration.class, InlayActorAutoConfiguration.class))
             // The mock has no components that a start could look at.
             .withPropertyValues("spring.application.name=greeter", "inlay.start.components=all")
-            .withBean(InlayRuntime.class, () -> runtime)
+            .withBean(ManagedRuntime.class, () -> runtime)
             .withUserConfiguration(Application.class);
 
     @BeforeEach

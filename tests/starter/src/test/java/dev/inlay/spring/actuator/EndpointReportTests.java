@@ -1,5 +1,6 @@
 package dev.inlay.spring.actuator;
 
+import dev.inlay.internal.boot.ManagedRuntime;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.mockito.AdditionalAnswers.delegatesTo;
@@ -130,7 +131,7 @@ class EndpointReportTests {
         }
         RawActorClient actors = mock(RawActorClient.class, delegatesTo(runtime.client(RawActorClient.class)));
         doReturn(table).when(actors).members();
-        InlayRuntime member = mock(InlayRuntime.class, delegatesTo(runtime));
+        ManagedRuntime member = mock(ManagedRuntime.class, delegatesTo(runtime));
         doReturn(actors).when(member).client(RawActorClient.class);
 
         DocumentContext report =
@@ -150,7 +151,7 @@ class EndpointReportTests {
         doReturn(Mono.just(List.of(new SubscriptionStatus(orders, 3L, 1L))))
                 .when(topics)
                 .subscriptions();
-        InlayRuntime counting = mock(InlayRuntime.class, delegatesTo(runtime));
+        ManagedRuntime counting = mock(ManagedRuntime.class, delegatesTo(runtime));
         doReturn(topics).when(counting).client(RawTopicClient.class);
 
         DocumentContext report =
@@ -176,7 +177,7 @@ class EndpointReportTests {
         doReturn(Flux.never()).when(jobs).list();
         RawTopicClient topics = mock(RawTopicClient.class);
         doReturn(Mono.never()).when(topics).subscriptions();
-        InlayRuntime cutOff = mock(InlayRuntime.class, delegatesTo(runtime));
+        ManagedRuntime cutOff = mock(ManagedRuntime.class, delegatesTo(runtime));
         doReturn(jobs).when(cutOff).client(RawJobClient.class);
         doReturn(topics).when(cutOff).client(RawTopicClient.class);
         VirtualTimeScheduler clock = VirtualTimeScheduler.create();

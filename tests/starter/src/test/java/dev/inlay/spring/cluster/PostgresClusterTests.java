@@ -1,5 +1,6 @@
 package dev.inlay.spring.cluster;
 
+import dev.inlay.internal.boot.ManagedRuntime;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
@@ -196,7 +197,7 @@ class PostgresClusterTests {
                 .until(() -> Stream.of(a, b, worker)
                         .allMatch(each ->
                                 each.client(RawActorClient.class).members().size() == 2
-                                        && each.clusterStatus().members().stream()
+                                        && ManagedRuntime.of(each).clusterStatus().members().stream()
                                                         .filter(member -> member.isServing()
                                                                 && member.app()
                                                                         .appId()
@@ -322,8 +323,8 @@ class PostgresClusterTests {
                 + " grant select, insert, update, delete on all tables in schema public to clerk");
         user = "clerk";
 
-        assertThat(start(Worker.class, "worker", "b")
-                        .getBean(InlayRuntime.class)
+        assertThat(ManagedRuntime.of(start(Worker.class, "worker", "b")
+                        .getBean(InlayRuntime.class))
                         .clusterStatus()
                         .hasLease())
                 .isTrue();
@@ -351,7 +352,7 @@ class PostgresClusterTests {
 
         postgres.close();
         await().atMost(LIMIT)
-                .until(() -> !shop.getBean(InlayRuntime.class).clusterStatus().hasLease());
+                .until(() -> !ManagedRuntime.of(shop.getBean(InlayRuntime.class)).clusterStatus().hasLease());
 
         actuator.get(503, "/health/inlay/inlay-cluster")
                 .jsonPath("details.secondsWithoutLease")
@@ -367,8 +368,8 @@ class PostgresClusterTests {
         ConfigurableApplicationContext old = start(Billing.class, "billing", "a");
         InlayRuntime runtime = old.getBean(InlayRuntime.class);
         // It stays a member but takes no events, so the old instance gets all of them.
-        start(BillingWithRefunds.class, "billing", "b")
-                .getBean(InlayRuntime.class)
+        ManagedRuntime.of(start(BillingWithRefunds.class, "billing", "b")
+                .getBean(InlayRuntime.class))
                 .stopInbound()
                 .block(LIMIT);
 

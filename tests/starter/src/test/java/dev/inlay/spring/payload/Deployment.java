@@ -1,5 +1,6 @@
 package dev.inlay.spring.payload;
 
+import dev.inlay.internal.boot.ManagedRuntime;
 import static org.awaitility.Awaitility.await;
 
 import dev.inlay.InlayRuntime;
@@ -120,8 +121,8 @@ final class Deployment {
                 .build();
         stops.push(() -> sidecar.stop().then(application.close()).block(LIMIT));
         sidecar.start().block(LIMIT);
-        sidecar.serve(application.channel()).block(LIMIT);
-        sidecar.startInbound(application.health()).block(LIMIT);
+        ManagedRuntime.of(sidecar).serve(application.channel()).block(LIMIT);
+        ManagedRuntime.of(sidecar).startInbound(application.health()).block(LIMIT);
     }
 
     void stop() throws IOException {

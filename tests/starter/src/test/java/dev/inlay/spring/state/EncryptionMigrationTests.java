@@ -1,5 +1,6 @@
 package dev.inlay.spring.state;
 
+import dev.inlay.internal.boot.ManagedRuntime;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
@@ -230,7 +231,7 @@ class EncryptionMigrationTests {
         String key = "shop||dapr.internal.default.shop.workflow||7||metadata";
         put(key, keys.encrypt("counters"));
         start(store("statestore"));
-        ComponentLookup components = Objects.requireNonNull(runtime).api(mock()).components();
+        ComponentLookup components = ManagedRuntime.of(Objects.requireNonNull(runtime)).api(mock()).components();
         ActorStateAccess actors = new ActorStateAccess(
                 new ActorStore(components, "statestore"), components, ResiliencyPolicies.none(), Telemetry.none());
 
@@ -485,7 +486,7 @@ class EncryptionMigrationTests {
         InlayRuntime started =
                 (reloads ? builder.hotReload(mock(ReloadListener.class), Duration.ofMillis(100)) : builder).build();
         runtime = started;
-        started.start().then(started.startInbound(AppHealth.alwaysHealthy())).block(LIMIT);
+        started.start().then(ManagedRuntime.of(started).startInbound(AppHealth.alwaysHealthy())).block(LIMIT);
         return started.client(StateClient.class).blocking();
     }
 

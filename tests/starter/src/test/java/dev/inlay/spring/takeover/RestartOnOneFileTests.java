@@ -1,5 +1,6 @@
 package dev.inlay.spring.takeover;
 
+import dev.inlay.internal.boot.ManagedRuntime;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -84,7 +85,7 @@ class RestartOnOneFileTests {
             await().atMost(LIMIT).until(() -> ticks(old) >= before + 3);
             assertThat(ticks(next)).isZero();
             assertThat(result).isNotDone();
-            assertThat(next.getBean(InlayRuntime.class).secondInstanceWarning()).contains("Another instance of 'shop'");
+            assertThat(ManagedRuntime.of(next.getBean(InlayRuntime.class)).secondInstanceWarning()).contains("Another instance of 'shop'");
 
             old.close();
 

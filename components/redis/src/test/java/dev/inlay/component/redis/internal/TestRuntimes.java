@@ -38,7 +38,7 @@ final class TestRuntimes implements AutoCloseable {
     }
 
     ManagedRuntime build(InlayRuntimes.Builder builder) {
-        ManagedRuntime runtime = builder.build();
+        ManagedRuntime runtime = ManagedRuntime.of(builder.build());
         all.add(runtime);
         return runtime;
     }

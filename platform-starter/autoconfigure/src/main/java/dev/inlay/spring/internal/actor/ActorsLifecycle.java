@@ -1,5 +1,6 @@
 package dev.inlay.spring.internal.actor;
 
+import dev.inlay.internal.boot.ManagedRuntime;
 import dev.inlay.InlayRuntime;
 import dev.inlay.spring.internal.lifecycle.LifecyclePhases;
 import dev.inlay.spring.internal.lifecycle.RunningLifecycle;
@@ -26,7 +27,7 @@ public final class ActorsLifecycle implements RunningLifecycle {
     @Override
     public void stop(Runnable callback) {
         running = false;
-        runtime.stopServing()
+        ManagedRuntime.of(runtime).stopServing()
                 .doFinally(signal -> callback.run())
                 .subscribe(null, error -> LOG.warn("Actors did not stop gracefully: {}", error.toString()));
     }

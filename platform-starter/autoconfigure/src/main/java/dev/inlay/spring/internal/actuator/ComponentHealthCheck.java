@@ -1,5 +1,6 @@
 package dev.inlay.spring.internal.actuator;
 
+import dev.inlay.internal.boot.ManagedRuntime;
 import dev.inlay.InlayRuntime;
 import dev.inlay.component.ComponentStatus;
 import dev.inlay.component.ComponentStatus.State;
@@ -57,7 +58,7 @@ public final class ComponentHealthCheck {
         return Stream.of(
                         runtime.components().stream().map(ComponentStatus::name),
                         outbox.get().map(used -> OUTBOX),
-                        Stream.ofNullable(runtime.secondInstanceWarning()).map(warning -> CLUSTER))
+                        Stream.ofNullable(ManagedRuntime.of(runtime).secondInstanceWarning()).map(warning -> CLUSTER))
                 .flatMap(Function.identity())
                 .distinct();
     }
@@ -82,11 +83,11 @@ public final class ComponentHealthCheck {
 
     private ComponentHealth withMembership(ComponentHealth store) {
         Map<String, Object> details = new LinkedHashMap<>(store.details());
-        String warning = runtime.secondInstanceWarning();
+        String warning = ManagedRuntime.of(runtime).secondInstanceWarning();
         if (warning != null) {
             details.put("warning", warning);
         }
-        ClusterStatus cluster = runtime.clusterStatus();
+        ClusterStatus cluster = ManagedRuntime.of(runtime).clusterStatus();
         if (cluster == null) {
             return new ComponentHealth(store.status(), details);
         }

@@ -1,5 +1,6 @@
 package dev.inlay.spring.internal.actuator;
 
+import dev.inlay.internal.boot.ManagedRuntime;
 import dev.inlay.InlayRuntime;
 import dev.inlay.error.InlayException;
 import dev.inlay.internal.actor.ActorRuntimeStatus;
@@ -63,7 +64,7 @@ public final class InlayEndpoint {
                 jobs(),
                 (subscriptions, jobs) -> new ReportFields()
                         .with("appId", runtime.app().appId())
-                        .with("warning", runtime.secondInstanceWarning() == null ? null : SECOND_INSTANCE)
+                        .with("warning", ManagedRuntime.of(runtime).secondInstanceWarning() == null ? null : SECOND_INSTANCE)
                         .with("members", new MemberReport(runtime).read())
                         .with("actors", actors())
                         .with("subscriptions", subscriptions)

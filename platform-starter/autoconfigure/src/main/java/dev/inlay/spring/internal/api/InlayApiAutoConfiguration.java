@@ -1,5 +1,6 @@
 package dev.inlay.spring.internal.api;
 
+import dev.inlay.internal.boot.ManagedRuntime;
 import dev.inlay.spring.internal.lifecycle.ShutdownDelay;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;
 import dev.inlay.spring.internal.modules.ModuleCheck;
@@ -105,7 +106,7 @@ public class InlayApiAutoConfiguration {
             DaprMetrics metrics,
             ConfigurableApplicationContext context,
             Environment environment) {
-        ApiBackend backend = runtime.api(() -> close(context));
+        ApiBackend backend = ManagedRuntime.of(runtime).api(() -> close(context));
         return ApiServers.of(
                 backend,
                 options(properties, environment),

@@ -1,5 +1,6 @@
 package dev.inlay.spring.internal.dashboard;
 
+import dev.inlay.internal.boot.ManagedRuntime;
 import dev.inlay.InlayRuntime;
 import dev.inlay.codec.JsonCodec;
 import dev.inlay.internal.cluster.ClusterStatus;
@@ -61,7 +62,7 @@ public final class DashboardApi {
             InlayRuntime runtime, @Nullable OutboxLifecycle outboxes, boolean withCommands, TimeSource time) {
         this.runtime = runtime;
         this.outboxes = outboxes;
-        this.api = new DashboardRoutes(runtime.api(() -> {}), withCommands, time)::answer;
+        this.api = new DashboardRoutes(ManagedRuntime.of(runtime).api(() -> {}), withCommands, time)::answer;
         this.withoutCode = Flux.defer(() -> new StrandedWork(runtime).withoutCode())
                 .collectList()
                 .cache(STRANDED_MAX_AGE, time.scheduler());
@@ -88,11 +89,11 @@ public final class DashboardApi {
     /** What this instance knows of the cluster and the outbox, without a query. */
     public Map<String, Object> status() {
         Map<String, Object> status = new HashMap<>();
-        ClusterStatus cluster = runtime.clusterStatus();
+        ClusterStatus cluster = ManagedRuntime.of(runtime).clusterStatus();
         status.put(
                 "warnings",
                 Stream.of(
-                                runtime.secondInstanceWarning(),
+                                ManagedRuntime.of(runtime).secondInstanceWarning(),
                                 cluster == null ? null : cluster.problem(),
                                 cluster == null ? null : cluster.warning())
                         .filter(Objects::nonNull)

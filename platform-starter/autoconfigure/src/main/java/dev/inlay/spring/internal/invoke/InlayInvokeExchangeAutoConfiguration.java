@@ -53,7 +53,7 @@ public class InlayInvokeExchangeAutoConfiguration {
                     ClientDefaults.builder(builder, WebClient::builder, defaults),
                     invoke,
                     properties.invoke().blockTimeout());
-            return new InvokeExchangeClients(adapters, environment);
+            return new DefaultInvokeExchangeClients(adapters, environment);
         }
     }
 
@@ -75,7 +75,7 @@ public class InlayInvokeExchangeAutoConfiguration {
                     invoke,
                     properties.invoke().blockTimeout(),
                     Math.toIntExact(properties.maxBodySize().toBytes()));
-            return new InvokeExchangeClients(adapters, environment);
+            return new DefaultInvokeExchangeClients(adapters, environment);
         }
     }
 }

@@ -1,5 +1,6 @@
 package dev.inlay.spring.internal.job;
 
+import dev.inlay.internal.boot.ManagedRuntime;
 import dev.inlay.InlayRuntime;
 import dev.inlay.internal.cluster.ClusterStatus;
 import dev.inlay.internal.job.client.DeclaredJobs;
@@ -42,7 +43,7 @@ public final class DeclaredJobsLifecycle implements RunningLifecycle, Applicatio
         if (event.getApplicationContext() == context) {
             runtime.ifAvailable(available -> {
                 methods.configure(available);
-                ClusterStatus cluster = available.clusterStatus();
+                ClusterStatus cluster = ManagedRuntime.of(available).clusterStatus();
                 // A command of another version must not replace the schedules of the instances that run the jobs.
                 if (cluster == null
                         || context.getBean(InlayProperties.class).cluster().role()

@@ -1,5 +1,6 @@
 package dev.inlay.spring.internal.method;
 
+import dev.inlay.internal.boot.ManagedRuntime;
 import dev.inlay.InlayRuntime;
 import dev.inlay.internal.app.AppHealth;
 import dev.inlay.internal.call.WorkAdmission;
@@ -138,7 +139,7 @@ public final class BeanMethodRegistrar
     @Override
     public void onApplicationEvent(AvailabilityChangeEvent<ReadinessState> event) {
         if (!found.isEmpty() && event.getState() == ReadinessState.ACCEPTING_TRAFFIC) {
-            runtime.getObject().startInbound(AppHealth.alwaysHealthy()).subscribe();
+            ManagedRuntime.of(runtime.getObject()).startInbound(AppHealth.alwaysHealthy()).subscribe();
         }
     }
 

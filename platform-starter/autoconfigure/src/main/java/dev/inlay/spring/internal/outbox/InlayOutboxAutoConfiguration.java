@@ -1,5 +1,6 @@
 package dev.inlay.spring.internal.outbox;
 
+import dev.inlay.internal.boot.ManagedRuntime;
 import dev.inlay.spring.internal.inbox.R2dbcInbox;
 import dev.inlay.spring.internal.inbox.JdbcInbox;
 import dev.inlay.InlayRuntime;
@@ -161,7 +162,7 @@ public class InlayOutboxAutoConfiguration {
 
     /** One instance relays for all, so one that is cut off from the workflows would hold up the starts and signals of all. */
     private static boolean reachesWorkflows(InlayRuntime runtime) {
-        ClusterStatus cluster = runtime.clusterStatus();
+        ClusterStatus cluster = ManagedRuntime.of(runtime).clusterStatus();
         return cluster == null || cluster.unreachableTypes().stream().noneMatch(InternalActorTypes::contains);
     }
 

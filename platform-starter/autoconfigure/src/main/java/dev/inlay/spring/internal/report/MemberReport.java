@@ -1,5 +1,6 @@
 package dev.inlay.spring.internal.report;
 
+import dev.inlay.internal.boot.ManagedRuntime;
 import dev.inlay.InlayRuntime;
 import dev.inlay.internal.actor.RawActorClient;
 import dev.inlay.internal.cluster.ClusterStatus;
@@ -19,7 +20,7 @@ import org.jspecify.annotations.Nullable;
 public record MemberReport(InlayRuntime runtime) {
 
     public ReportFields read() {
-        ClusterStatus cluster = runtime.clusterStatus();
+        ClusterStatus cluster = ManagedRuntime.of(runtime).clusterStatus();
         return cluster == null ? actorHosts() : members(cluster);
     }
 

@@ -1,5 +1,6 @@
 package dev.inlay.spring.internal.report;
 
+import dev.inlay.internal.boot.ManagedRuntime;
 import dev.inlay.InlayRuntime;
 import dev.inlay.component.Component;
 import dev.inlay.component.ComponentStatus;
@@ -103,7 +104,7 @@ public final class StartupSummary implements ApplicationListener<AvailabilityCha
     }
 
     private String cluster(InlayRuntime runtime) {
-        ClusterStatus cluster = runtime.clusterStatus();
+        ClusterStatus cluster = ManagedRuntime.of(runtime).clusterStatus();
         if (cluster == null && beans.getBean(InlayProperties.class).isolated()) {
             return "none, because the application is isolated, as in a test";
         } else if (cluster == null
@@ -130,14 +131,14 @@ public final class StartupSummary implements ApplicationListener<AvailabilityCha
     private String closedPort(InlayRuntime runtime) {
         InlayProperties properties = beans.getBean(InlayProperties.class);
         boolean opensWhenNeeded =
-                properties.start().effectivePort(runtime.clusterStatus() != null) == StartProperties.Port.WHEN_NEEDED;
+                properties.start().effectivePort(ManagedRuntime.of(runtime).clusterStatus() != null) == StartProperties.Port.WHEN_NEEDED;
         if (runtime.internalAddress() != null
                 || !opensWhenNeeded
                 || properties.cluster().role() == InlayProperties.Cluster.Role.CLIENT
                 || beans.getBeanProvider(AppChannel.class).getIfUnique() == null) {
             return "";
         }
-        return runtime.clusterStatus() == null
+        return ManagedRuntime.of(runtime).clusterStatus() == null
                 ? "; other applications cannot call this one (to open its port, set inlay.start.port=always)"
                 : "; no port is open until another application joins";
     }

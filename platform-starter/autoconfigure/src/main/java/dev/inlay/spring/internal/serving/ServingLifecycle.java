@@ -1,5 +1,6 @@
 package dev.inlay.spring.internal.serving;
 
+import dev.inlay.internal.boot.ManagedRuntime;
 import dev.inlay.InlayRuntime;
 import dev.inlay.internal.app.AppChannel;
 import dev.inlay.internal.app.AppHealth;
@@ -63,7 +64,7 @@ public final class ServingLifecycle implements RunningLifecycle, ApplicationList
         if (event instanceof ApplicationStartedEvent started
                 && started.getApplicationContext() == context
                 && usesPlacement) {
-            runtime.serve(channel).block();
+            ManagedRuntime.of(runtime).serve(channel).block();
         } else if (event instanceof ApplicationReadyEvent ready && ready.getApplicationContext() == context) {
             startServing();
         }
@@ -75,8 +76,8 @@ public final class ServingLifecycle implements RunningLifecycle, ApplicationList
             return;
         }
         long startTime = time.nanoTime();
-        runtime.serve(channel)
-                .then(runtime.startInbound(AppHealth.alwaysHealthy()))
+        ManagedRuntime.of(runtime).serve(channel)
+                .then(ManagedRuntime.of(runtime).startInbound(AppHealth.alwaysHealthy()))
                 .block();
         PeerAddress address = runtime.internalAddress();
         if (address == null && isClient()) {
@@ -106,7 +107,7 @@ public final class ServingLifecycle implements RunningLifecycle, ApplicationList
     @Override
     public void stop(Runnable callback) {
         running = false;
-        runtime.drain()
+        ManagedRuntime.of(runtime).drain()
                 .timeout(stopTimeout, time.scheduler())
                 .doFinally(signal -> callback.run())
                 .subscribe(null, error -> LOG.warn("Serving did not stop gracefully: {}", error.toString()));

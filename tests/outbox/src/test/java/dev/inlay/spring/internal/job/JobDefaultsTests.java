@@ -1,5 +1,6 @@
 package dev.inlay.spring.internal.job;
 
+import dev.inlay.internal.boot.ManagedRuntime;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.catchThrowable;
@@ -418,7 +419,7 @@ public class JobDefaultsTests {
 
                     await().atMost(LIMIT)
                             .untilAsserted(() -> assertThat(
-                                            second.getBean(InlayRuntime.class).secondInstanceWarning())
+                                            ManagedRuntime.of(second.getBean(InlayRuntime.class)).secondInstanceWarning())
                                     .contains("uses the same database", "inlay.cluster.store"));
                 }));
     }

@@ -1,5 +1,6 @@
 package dev.inlay.spring.internal.cluster;
 
+import dev.inlay.internal.boot.ManagedRuntime;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.inlay.InlayRuntime;
@@ -195,7 +196,7 @@ class ClusterSettingsTests {
     void anInstanceThatIsNoMemberRunsAloneWithTheSameStores() {
         application(POSTGRES).withPropertyValues("inlay.cluster.member=false").run(context -> {
             assertThat(components(context)).contains("statestore (state.postgresql/v2)");
-            assertThat(context.getBean(InlayRuntime.class).clusterStatus()).isNull();
+            assertThat(ManagedRuntime.of(context.getBean(InlayRuntime.class)).clusterStatus()).isNull();
         });
     }
 
@@ -215,7 +216,7 @@ class ClusterSettingsTests {
     void anIsolatedApplicationNeedsNoDatabase() {
         application("inlay.cluster.store=postgresql", "inlay.isolated=true").run(context -> {
             assertThat(components(context)).noneMatch(name -> name.contains("postgresql"));
-            assertThat(context.getBean(InlayRuntime.class).clusterStatus()).isNull();
+            assertThat(ManagedRuntime.of(context.getBean(InlayRuntime.class)).clusterStatus()).isNull();
         });
     }
 

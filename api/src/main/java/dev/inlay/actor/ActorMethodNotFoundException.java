@@ -1,6 +1,5 @@
 package dev.inlay.actor;
 
-
 /** Signals that an actor has no method with the name that was called. */
 public final class ActorMethodNotFoundException extends RuntimeException {
 
@@ -23,7 +22,7 @@ public final class ActorMethodNotFoundException extends RuntimeException {
      * @param method the name of the method
      * @return the message
      */
-public static String message(ActorKey actor, String method) {
+    public static String message(ActorKey actor, String method) {
         return "actor method not found: actors/" + actor.type() + "/" + actor.id() + "/method/" + method;
     }
 }

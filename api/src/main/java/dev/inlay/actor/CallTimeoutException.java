@@ -21,7 +21,7 @@ public final class CallTimeoutException extends InlayException {
      * @param error the failure of a call
      * @return the exception for the caller
      */
-public static InlayException orOtherFailure(Throwable error) {
+    public static InlayException orOtherFailure(Throwable error) {
         String text = ActorError.INVOKE.text(ErrorMessages.of(error));
         boolean isTimeout = error instanceof OperationTimeoutException
                 || (error instanceof PeerException peer && peer.statusCode().equals(DEADLINE_EXCEEDED));

@@ -8,7 +8,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class NoResponseException extends RuntimeException {
 
-/** What the message says of a call that may have been executed. */
+    /** What the message says of a call that may have been executed. */
     public static final String MAY_HAVE_BEEN_EXECUTED = "; the call may have been executed";
 
     private final boolean mayHaveBeenExecuted;
@@ -25,7 +25,7 @@ public final class NoResponseException extends RuntimeException {
     }
 
     /** Whether an error text, possibly of another instance, reports a call that may have been executed. */
-public static boolean isUncertain(@Nullable String message) {
+    public static boolean isUncertain(@Nullable String message) {
         return message != null && message.contains(MAY_HAVE_BEEN_EXECUTED);
     }
 

@@ -20,7 +20,7 @@ public final class BindingResult {
     private final Map<String, String> metadata;
     private final JsonCodec json;
 
-/**
+    /**
      * Creates a result from the response of a binding.
      *
      * @param bytes the data, which is not copied

@@ -1,7 +1,7 @@
 package dev.inlay.component;
 
-import dev.inlay.internal.support.ComponentTexts;
 import dev.inlay.codec.JsonCodec;
+import dev.inlay.internal.support.ComponentTexts;
 import dev.inlay.time.TimeSource;
 
 /**

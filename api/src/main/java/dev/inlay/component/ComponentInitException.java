@@ -14,8 +14,9 @@ public final class ComponentInitException extends InlayException {
     private final transient ResourceSource source;
     private final @Nullable String address;
 
-/** Creates the exception. */
-    public ComponentInitException(ComponentManifest component, @Nullable String address, String message, Throwable cause) {
+    /** Creates the exception. */
+    public ComponentInitException(
+            ComponentManifest component, @Nullable String address, String message, Throwable cause) {
         super(CommonError.INTERNAL, message, cause);
         this.displayName = component.displayName();
         this.source = component.source();

@@ -87,7 +87,7 @@ public record ComponentManifest(
     }
 
     /** Whether two manifests are equal except for their source. */
-public boolean isEquivalentTo(ComponentManifest other) {
+    public boolean isEquivalentTo(ComponentManifest other) {
         ComponentManifest here = new ComponentManifest(
                 other.name,
                 other.namespace,
@@ -113,7 +113,7 @@ public boolean isEquivalentTo(ComponentManifest other) {
     }
 
     /** The path of a metadata field in the manifest or in the properties, for messages. */
-public String fieldPath(String field) {
+    public String fieldPath(String field) {
         return source.document() == 0 ? "metadata." + field : "spec.metadata[" + field + "]";
     }
 }

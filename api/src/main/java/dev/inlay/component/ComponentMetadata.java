@@ -60,14 +60,14 @@ public final class ComponentMetadata {
     }
 
     /** The faults that {@link #of} would report. */
-public static List<FieldFault> faults(List<MetadataField> fields, Map<String, String> values) {
+    public static List<FieldFault> faults(List<MetadataField> fields, Map<String, String> values) {
         Map<String, String> checked = new TreeMap<>(String.CASE_INSENSITIVE_ORDER);
         checked.putAll(values);
         return check(fields, checked, new HashSet<>());
     }
 
     /** A fault in one field. */
-public record FieldFault(
+    public record FieldFault(
             String field, String problem, @Nullable String daprMessage) {}
 
     /** The names in {@code values} that are not fields, in their order. */
@@ -241,7 +241,7 @@ public record FieldFault(
     }
 
     /** Says whether the manifest has the template {@code {namespace}}. */
-public ComponentMetadata withNamespaced(boolean namespaced) {
+    public ComponentMetadata withNamespaced(boolean namespaced) {
         return new ComponentMetadata(values, secretNames, defaulted, namespaced, attachment);
     }
 

@@ -18,7 +18,7 @@ public record ComponentStatus(
         @Nullable String problem) {
 
     /** Adds the problem of the component's new version, if that has failed. */
-public ComponentStatus withChangedManifest(@Nullable ComponentStatus changed) {
+    public ComponentStatus withChangedManifest(@Nullable ComponentStatus changed) {
         return changed == null || changed.state() != State.FAILED
                 ? this
                 : new ComponentStatus(

@@ -1,6 +1,5 @@
 package dev.inlay.component;
 
-
 /** An item of {@code spec.metadata}, or of a similar list: a name, and a value or a reference to one. */
 public sealed interface MetadataItem {
 

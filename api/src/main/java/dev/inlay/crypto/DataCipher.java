@@ -1,6 +1,5 @@
 package dev.inlay.crypto;
 
-
 /** The authenticated cipher that encrypts the data of a message. Choose it with {@link EncryptOptions#withCipher}. */
 public enum DataCipher {
     /** AES-256 in Galois/Counter Mode, which is the default. */
@@ -26,7 +25,7 @@ public enum DataCipher {
      *
      * @return the number
      */
-public int id() {
+    public int id() {
         return id;
     }
 }

@@ -1,6 +1,5 @@
 package dev.inlay.crypto;
 
-
 /**
  * The key and the algorithms with which {@link CryptoClient} encrypts a message.
  *
@@ -65,7 +64,7 @@ public final class EncryptOptions {
         return new EncryptOptions(keyName, algorithm, cipher, "");
     }
 
-/**
+    /**
      * Checks the name of a key, which must not be empty.
      *
      * @param keyName the name of the key
@@ -78,17 +77,17 @@ public final class EncryptOptions {
         return keyName;
     }
 
-/** {@return the name of the key that wraps the key of the data} */
+    /** {@return the name of the key that wraps the key of the data} */
     public String keyName() {
         return keyName;
     }
 
-/** {@return the algorithm that wraps the key of the data} */
+    /** {@return the algorithm that wraps the key of the data} */
     public KeyWrapAlgorithm algorithm() {
         return algorithm;
     }
 
-/** {@return the cipher of the data} */
+    /** {@return the cipher of the data} */
     public DataCipher cipher() {
         return cipher;
     }
@@ -98,7 +97,7 @@ public final class EncryptOptions {
      *
      * @return the name
      */
-public String storedKeyName() {
+    public String storedKeyName() {
         return storedKeyName;
     }
 }

@@ -1,6 +1,5 @@
 package dev.inlay.crypto;
 
-
 /**
  * The algorithm with which the provider's key wraps (encrypts) the random key of each message. It must suit the type of
  * the provider's key: {@link #A256KW} for a symmetric key, and {@link #RSA_OAEP_256} for an RSA key.
@@ -35,7 +34,7 @@ public enum KeyWrapAlgorithm {
      *
      * @return the number
      */
-public int id() {
+    public int id() {
         return id;
     }
 }

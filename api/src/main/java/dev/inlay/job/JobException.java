@@ -21,7 +21,7 @@ public final class JobException extends InlayException {
         super(code, httpStatus, grpcStatus, text, cause);
     }
 
-/**
+    /**
      * Creates the exception for a failed call of the scheduler.
      *
      * @param code the error code
@@ -48,7 +48,7 @@ public final class JobException extends InlayException {
      * @param cause the cause
      * @return the exception
      */
-public static InlayException of(JobError code, String attempt, JobSchedulerException cause) {
+    public static InlayException of(JobError code, String attempt, JobSchedulerException cause) {
         InlayException explained = CallerErrors.explain(of(code, cause), attempt);
         return new JobException(
                 code, explained.httpStatus(), explained.grpcStatus(), ErrorMessages.of(explained), cause);
@@ -60,7 +60,7 @@ public static InlayException of(JobError code, String attempt, JobSchedulerExcep
      * @param error the failure of a call
      * @return whether a job with that name exists
      */
-public static boolean isDuplicate(Throwable error) {
+    public static boolean isDuplicate(Throwable error) {
         return error instanceof JobException job && job.grpcStatus() == GrpcStatus.ALREADY_EXISTS;
     }
 }

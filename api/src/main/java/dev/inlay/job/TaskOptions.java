@@ -1,7 +1,7 @@
 package dev.inlay.job;
 
-import dev.inlay.internal.support.StoredLabels;
 import dev.inlay.internal.support.Engine;
+import dev.inlay.internal.support.StoredLabels;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Objects;
@@ -120,7 +120,7 @@ public final class TaskOptions {
                 Objects.requireNonNull(concurrencyKey, "the concurrency key of a task is null"));
     }
 
-/** {@return the due time as the options of a job} */
+    /** {@return the due time as the options of a job} */
     public JobOptions schedule() {
         return schedule;
     }

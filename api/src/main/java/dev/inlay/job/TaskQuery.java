@@ -125,32 +125,32 @@ public final class TaskQuery {
         return value;
     }
 
-/** {@return the state of the tasks, or {@code null} for all states} */
+    /** {@return the state of the tasks, or {@code null} for all states} */
     public @Nullable TaskState state() {
         return state;
     }
 
-/** {@return the name of the method, or an empty text for all methods} */
+    /** {@return the name of the method, or an empty text for all methods} */
     public String method() {
         return method;
     }
 
-/** {@return the text that is looked for, which may be empty} */
+    /** {@return the text that is looked for, which may be empty} */
     public String text() {
         return text;
     }
 
-/** {@return the largest number of tasks on a page} */
+    /** {@return the largest number of tasks on a page} */
     public int limit() {
         return limit;
     }
 
-/** {@return the token of the page, which is empty for the first page} */
+    /** {@return the token of the page, which is empty for the first page} */
     public String pageToken() {
         return pageToken;
     }
 
-/** {@return whether the arguments of tasks are searched and returned} */
+    /** {@return whether the arguments of tasks are searched and returned} */
     public boolean hasArguments() {
         return withArguments;
     }

@@ -248,7 +248,7 @@ public record MethodPath(String decoded, String encoded) {
         return encode(withoutLeadingSlashes(path), true);
     }
 
-/** Percent-encodes a path. With {@code keepEncoded}, what is encoded already stays as it is. */
+    /** Percent-encodes a path. With {@code keepEncoded}, what is encoded already stays as it is. */
     public static String encode(String path, boolean keepEncoded) {
         if (isPlain(path)) {
             return path;

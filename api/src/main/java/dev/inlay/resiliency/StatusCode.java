@@ -1,6 +1,5 @@
 package dev.inlay.resiliency;
 
-
 /** A status code for retry policies ({@code matching.httpStatusCodes}, {@code matching.gRPCStatusCodes}). */
 public record StatusCode(Protocol protocol, int code) {
 
@@ -23,7 +22,7 @@ public record StatusCode(Protocol protocol, int code) {
     }
 
     /** Whether the target works, and has refused this one request. */
-public boolean isMistakeOfCaller() {
+    public boolean isMistakeOfCaller() {
         return switch (protocol) {
             // The two exceptions say that the target is slow or overloaded.
             case HTTP -> code >= 400 && code < 500 && code != 408 && code != 429;

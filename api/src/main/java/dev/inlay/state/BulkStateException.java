@@ -44,7 +44,7 @@ public final class BulkStateException extends StateStoreException {
      * @param code the error code
      * @param failures the failure of each key
      */
-public BulkStateException(ErrorCode code, Map<String, Throwable> failures) {
+    public BulkStateException(ErrorCode code, Map<String, Throwable> failures) {
         this(code, etagFailure(failures.values()), failures);
     }
 
@@ -72,7 +72,7 @@ public BulkStateException(ErrorCode code, Map<String, Throwable> failures) {
      * @param mapper converts the failure of a key
      * @return an exception with the converted failures
      */
-public InlayException mapFailures(BiFunction<String, Throwable, Throwable> mapper) {
+    public InlayException mapFailures(BiFunction<String, Throwable, Throwable> mapper) {
         Map<String, Throwable> mapped = new LinkedHashMap<>(failures);
         mapped.replaceAll(mapper);
         return Rewording.copy(new BulkStateException(code(), mapped), describe(mapped), wireMessage());

@@ -34,7 +34,7 @@ public final class EtagMismatchException extends StateStoreException {
      * @param message the message
      * @param cause the cause
      */
-public EtagMismatchException(ErrorCode code, String message, EtagMismatchException cause) {
+    public EtagMismatchException(ErrorCode code, String message, EtagMismatchException cause) {
         super(code, 409, ErrorCode.GrpcStatus.ABORTED, message, cause);
     }
 }

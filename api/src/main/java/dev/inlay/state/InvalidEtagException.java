@@ -34,7 +34,7 @@ public final class InvalidEtagException extends StateStoreException {
      * @param message the message
      * @param cause the cause
      */
-public InvalidEtagException(ErrorCode code, String message, InvalidEtagException cause) {
+    public InvalidEtagException(ErrorCode code, String message, InvalidEtagException cause) {
         super(code, 400, ErrorCode.GrpcStatus.INVALID_ARGUMENT, message, cause);
     }
 }

@@ -36,11 +36,11 @@ public class StateStoreException extends InlayException {
      * @param cause the cause
      * @param details the details for callers of the API
      */
-public StateStoreException(ErrorCode code, String message, @Nullable Throwable cause, List<ErrorDetail> details) {
+    public StateStoreException(ErrorCode code, String message, @Nullable Throwable cause, List<ErrorDetail> details) {
         super(code, message, cause, details);
     }
 
-/**
+    /**
      * Creates the exception for a store that has no transactions.
      *
      * @param store the name of the store
@@ -79,7 +79,7 @@ public StateStoreException(ErrorCode code, String message, @Nullable Throwable c
     }
 
     /** {@return whether the error explains itself completely, so that nothing is to be added on its way to the caller} */
-public boolean isComplete() {
+    public boolean isComplete() {
         return !details().isEmpty();
     }
 
@@ -92,7 +92,7 @@ public boolean isComplete() {
      * @param message the detail message
      * @param cause the underlying exception, or {@code null}
      */
-public StateStoreException(
+    public StateStoreException(
             ErrorCode code,
             int httpStatus,
             ErrorCode.GrpcStatus grpcStatus,

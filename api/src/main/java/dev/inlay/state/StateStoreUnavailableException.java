@@ -45,7 +45,7 @@ public final class StateStoreUnavailableException extends StateStoreException {
     }
 
     /** {@return whether the request has certainly changed nothing} */
-public boolean isWithoutEffect() {
+    public boolean isWithoutEffect() {
         return withoutEffect;
     }
 

@@ -36,7 +36,7 @@ public record StoreSet(
         this(key, value, null, Concurrency.UNSPECIFIED, Consistency.UNSPECIFIED, null, Map.of());
     }
 
-/** This write with another value. */
+    /** This write with another value. */
     public StoreSet withValue(StateValue other) {
         return new StoreSet(key, other, etag, concurrency, consistency, ttl, metadata);
     }

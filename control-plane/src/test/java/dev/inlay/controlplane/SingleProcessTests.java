@@ -119,17 +119,20 @@ class SingleProcessTests {
                 null,
                 true,
                 List.of());
-        dev.inlay.internal.network.operator.ControlPlaneClient application = new dev.inlay.internal.network.operator.ControlPlaneClient(
-                options,
-                new AppIdentity("order-service", "default"),
-                name -> name.equals("DAPR_SENTRY_TOKEN_FILE") ? token.toString() : null,
-                TimeSource.system());
+        dev.inlay.internal.network.operator.ControlPlaneClient application =
+                new dev.inlay.internal.network.operator.ControlPlaneClient(
+                        options,
+                        new AppIdentity("order-service", "default"),
+                        name -> name.equals("DAPR_SENTRY_TOKEN_FILE") ? token.toString() : null,
+                        TimeSource.system());
         try {
-            ControlPlaneSettings membership = Objects.requireNonNull(
-                    application.connect(new dev.inlay.internal.health.Readiness()).block(RunningControlPlane.LIMIT));
+            ControlPlaneSettings membership = Objects.requireNonNull(application
+                    .connect(new dev.inlay.internal.health.Readiness())
+                    .block(RunningControlPlane.LIMIT));
             Manifests manifests = Objects.requireNonNull(membership.manifests());
-            assertThat(manifests.resources()).singleElement().satisfies(component -> assertThat(component.name())
-                    .isEqualTo("orders"));
+            assertThat(manifests.resources())
+                    .singleElement()
+                    .satisfies(component -> assertThat(component.name()).isEqualTo("orders"));
         } finally {
             application.close();
         }
@@ -177,9 +180,10 @@ class SingleProcessTests {
                         "127.0.0.1", placement, new IdentityTls(identity, time).client(PeerMatchers.exactly(server)))
                 .build();
         try {
-            await().atMost(RunningControlPlane.LIMIT).untilAsserted(() -> assertThat(
-                            connect(channel, "order-service").next().getOperation())
-                    .isEqualTo("lock"));
+            await().atMost(RunningControlPlane.LIMIT)
+                    .untilAsserted(() -> assertThat(
+                                    connect(channel, "order-service").next().getOperation())
+                            .isEqualTo("lock"));
             assertThat(connect(channel, "client-service").end().getCode()).isEqualTo(Status.Code.PERMISSION_DENIED);
         } finally {
             channel.shutdownNow();

@@ -1,6 +1,5 @@
 package dev.inlay.binding;
 
-import dev.inlay.internal.boot.ManagedRuntime;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -11,6 +10,7 @@ import dev.inlay.component.AppIdentity;
 import dev.inlay.internal.app.AppHealth;
 import dev.inlay.internal.binding.BindingRegistry;
 import dev.inlay.internal.binding.DataOrigin;
+import dev.inlay.internal.boot.ManagedRuntime;
 import dev.inlay.internal.endpoint.MetricSettings;
 import dev.inlay.internal.network.metrics.DaprMetrics;
 import dev.inlay.metadata.RuntimeMetadata;
@@ -74,8 +74,9 @@ class BindingClientTests extends BindingFixture {
 
         responder = request -> Mono.error(BindingException.invalidRequest("no key"));
         assertThatThrownBy(() -> client.invoke("queue", "get", null))
-                .isInstanceOfSatisfying(BindingCallException.class, error -> assertThat(error.isInvalidRequest())
-                        .isTrue());
+                .isInstanceOfSatisfying(
+                        BindingCallException.class,
+                        error -> assertThat(error.isInvalidRequest()).isTrue());
         assertThat(requests).hasSize(4);
     }
 
@@ -85,8 +86,10 @@ class BindingClientTests extends BindingFixture {
                 new DaprMetrics(new AppIdentity("app", "shop"), MetricSettings.defaults(), TimeSource.system());
         ManagedRuntime runtime = start(binding("queue", ""), builder -> builder.metrics(metrics));
         BindingClient client = runtime.client(BindingClient.class);
-        runtime.client(BindingRegistry.class).register("queue", (data, metadata) -> client.invoke("queue", "get", data)
-                .then());
+        runtime.client(BindingRegistry.class)
+                .register(
+                        "queue",
+                        (data, metadata) -> client.invoke("queue", "get", data).then());
         runtime.startInbound(AppHealth.alwaysHealthy()).block(LIMIT);
 
         nextReading().deliver("a", Map.of());

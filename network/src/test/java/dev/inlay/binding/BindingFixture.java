@@ -1,6 +1,5 @@
 package dev.inlay.binding;
 
-import dev.inlay.internal.boot.ManagedRuntime;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.awaitility.Awaitility.await;
 
@@ -10,6 +9,7 @@ import dev.inlay.component.ComponentContext;
 import dev.inlay.component.ComponentFactory;
 import dev.inlay.component.MetadataField;
 import dev.inlay.internal.binding.SequentialEvents;
+import dev.inlay.internal.boot.ManagedRuntime;
 import dev.inlay.internal.boot.RuntimeBuilder;
 import dev.inlay.internal.component.reload.ReloadListener;
 import dev.inlay.internal.component.reload.ResourceChange;

@@ -1,6 +1,5 @@
 package dev.inlay.binding;
 
-import dev.inlay.internal.boot.ManagedRuntime;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -12,6 +11,7 @@ import dev.inlay.codec.JsonCodec;
 import dev.inlay.internal.app.AppHealth;
 import dev.inlay.internal.app.AppOptions;
 import dev.inlay.internal.binding.BindingRegistry;
+import dev.inlay.internal.boot.ManagedRuntime;
 import dev.inlay.internal.deadletter.UndeliverableException;
 import dev.inlay.internal.job.store.local.JobStores;
 import dev.inlay.internal.network.app.AppChannels;

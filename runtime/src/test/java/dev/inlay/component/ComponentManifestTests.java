@@ -1,9 +1,9 @@
 package dev.inlay.component;
 
-import dev.inlay.internal.component.ComponentResources;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
+import dev.inlay.internal.component.ComponentResources;
 import dev.inlay.internal.component.Resource;
 import dev.inlay.internal.component.ResourceKind;
 import java.util.List;

@@ -1,6 +1,5 @@
 package dev.inlay.sidecar;
 
-import dev.inlay.internal.boot.ManagedRuntime;
 import dev.inlay.RuntimeOptions;
 import dev.inlay.codec.JsonCodec;
 import dev.inlay.component.ComponentManifest;
@@ -8,6 +7,7 @@ import dev.inlay.component.ResourceSource;
 import dev.inlay.internal.app.AppOptions;
 import dev.inlay.internal.app.AppOptions.HealthCheck;
 import dev.inlay.internal.binding.BindingRegistry;
+import dev.inlay.internal.boot.ManagedRuntime;
 import dev.inlay.internal.boot.RuntimeBuilder;
 import dev.inlay.internal.component.Manifests;
 import dev.inlay.internal.component.reload.FolderSource;

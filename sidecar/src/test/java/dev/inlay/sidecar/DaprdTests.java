@@ -75,9 +75,11 @@ class DaprdTests {
         assertThat(run("--check", "--app-id", "a", "--resources-path", folder.toString()))
                 .isEqualTo(1);
 
-        assertThat(lines(out)).hasSize(2).allSatisfy(line -> assertThat(line)
-                .startsWith(folder.toString())
-                .contains("spec.type: 'state.reddis' is not known (did you mean state.redis?)"));
+        assertThat(lines(out))
+                .hasSize(2)
+                .allSatisfy(line -> assertThat(line)
+                        .startsWith(folder.toString())
+                        .contains("spec.type: 'state.reddis' is not known (did you mean state.redis?)"));
         assertThat(lines(log)).isEmpty();
     }
 
@@ -106,18 +108,24 @@ class DaprdTests {
     void anUnknownLogLevelIsFatal() {
         assertThat(run("--app-id", "a", "--log-level", "loud")).isEqualTo(1);
 
-        assertThat(lines(log)).singleElement().satisfies(line -> assertThat(line)
-                .contains("level=fatal msg=\"invalid value for --log-level: loud (expected: debug, info, warn, error or"
-                        + " fatal)\" app_id=a instance=")
-                .endsWith("scope=dapr.runtime type=log ver=unknown"));
+        assertThat(lines(log))
+                .singleElement()
+                .satisfies(line -> assertThat(line)
+                        .contains(
+                                "level=fatal msg=\"invalid value for --log-level: loud (expected: debug, info, warn, error or"
+                                        + " fatal)\" app_id=a instance=")
+                        .endsWith("scope=dapr.runtime type=log ver=unknown"));
     }
 
     @Test
     void anInvalidSizeIsFatalBeforeAnythingElseIsSaid() {
         assertThat(run("--app-id", "a", "--max-body-size", "4Q")).isEqualTo(1);
 
-        assertThat(lines(log)).singleElement().satisfies(line -> assertThat(line)
-                .contains("level=fatal msg=\"Failed to parse flags: invalid value for 'max-body-size' option: "));
+        assertThat(lines(log))
+                .singleElement()
+                .satisfies(line -> assertThat(line)
+                        .contains(
+                                "level=fatal msg=\"Failed to parse flags: invalid value for 'max-body-size' option: "));
     }
 
     @Test
@@ -155,7 +163,9 @@ class DaprdTests {
     void aLogFileThatCannotBeWrittenIsFatal(@TempDir Path folder) {
         assertThat(run("--log-file", folder.toString())).isEqualTo(1);
 
-        assertThat(lines(log)).singleElement().satisfies(line -> assertThat(line)
-                .contains("level=fatal msg=\"the log file " + folder + " cannot be written: "));
+        assertThat(lines(log))
+                .singleElement()
+                .satisfies(line ->
+                        assertThat(line).contains("level=fatal msg=\"the log file " + folder + " cannot be written: "));
     }
 }

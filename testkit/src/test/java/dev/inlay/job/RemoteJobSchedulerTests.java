@@ -47,7 +47,15 @@ class RemoteJobSchedulerTests {
     private final FakeScheduler other = new FakeScheduler();
     private final LoopResources loops = LoopResources.create("test", 1, true);
     private final Readiness readiness = new Readiness();
-    private final JobScheduler client = new GrpcNetwork().withLoops(loops).open().scheduler(new AppIdentity("orders", ""), ServiceAddresses.parse(server.address()), readiness, TimeSource.system()).jobs();
+    private final JobScheduler client = new GrpcNetwork()
+            .withLoops(loops)
+            .open()
+            .scheduler(
+                    new AppIdentity("orders", ""),
+                    ServiceAddresses.parse(server.address()),
+                    readiness,
+                    TimeSource.system())
+            .jobs();
     private final List<DueJob> received = new CopyOnWriteArrayList<>();
 
     @BeforeEach

@@ -46,7 +46,9 @@ public interface Engine {
         private Engines() {}
 
         private static @Nullable Engine find() {
-            return ServiceLoader.load(Engine.class, Engine.class.getClassLoader()).findFirst().orElse(null);
+            return ServiceLoader.load(Engine.class, Engine.class.getClassLoader())
+                    .findFirst()
+                    .orElse(null);
         }
     }
 }

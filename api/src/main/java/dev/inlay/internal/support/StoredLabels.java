@@ -14,5 +14,4 @@ public final class StoredLabels {
                 ? line
                 : line.substring(0, line.offsetByCodePoints(0, MAX_LENGTH));
     }
-
 }

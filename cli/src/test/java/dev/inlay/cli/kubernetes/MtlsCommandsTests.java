@@ -267,8 +267,9 @@ class MtlsCommandsTests {
     void expiredOrIncompleteCertificatesAreRejected() throws IOException {
         install(100);
 
-        assertThat(run(renewCommand(generated(0)))).satisfies(result -> assertThat(result.output())
-                .contains("ca.crt: the certificate of 'O=cluster.local' is valid from"));
+        assertThat(run(renewCommand(generated(0))))
+                .satisfies(result -> assertThat(result.output())
+                        .contains("ca.crt: the certificate of 'O=cluster.local' is valid from"));
         assertThat(run("mtls", "rnc", "-k", "--ca-root-certificate", "ca.crt").output())
                 .contains("your own certificates are incomplete");
         assertThat(run("mtls", "rnc", "-k", "--private-key", "nowhere.pem").output())

@@ -1,12 +1,12 @@
 package dev.inlay.controlplane.dashboard;
 
-import dev.inlay.dashboard.internal.instance.HttpVerb;
-import dev.inlay.message.MessageHeaders;
 import dev.inlay.controlplane.process.RequestBody;
+import dev.inlay.dashboard.internal.instance.HttpVerb;
 import dev.inlay.dashboard.internal.page.PageRequest;
 import dev.inlay.dashboard.internal.page.PageResponse;
 import dev.inlay.dashboard.internal.page.PageRoutes;
 import dev.inlay.dashboard.internal.viewer.Access;
+import dev.inlay.message.MessageHeaders;
 import io.netty.buffer.Unpooled;
 import java.nio.charset.StandardCharsets;
 import java.util.Map;
@@ -27,10 +27,10 @@ public record PageServer(PageRoutes pages, Access access) {
     public void addTo(HttpServerRoutes routes) {
         // The first visitor need not wait for this.
         Schedulers.boundedElastic().schedule(pages::warmUp);
-        routes.route(any -> true, (request, response) -> pages.answer(
-                        convert(request),
-                        access)
-                .flatMap(answer -> send(answer, response)));
+        routes.route(
+                any -> true,
+                (request, response) ->
+                        pages.answer(convert(request), access).flatMap(answer -> send(answer, response)));
     }
 
     private static PageRequest convert(HttpServerRequest request) {

@@ -72,7 +72,8 @@ class OperatorConfiguration {
     }
 
     @Bean
-    ResourceCache resourceCache(CommandLine line, KubernetesClient client, ProcessReadiness readiness, TimeSource time) {
+    ResourceCache resourceCache(
+            CommandLine line, KubernetesClient client, ProcessReadiness readiness, TimeSource time) {
         ParsedFlags flags = flags(line);
         return new ResourceCache(
                 client, flags.text("watch-namespace"), flags.duration("cache-sync-period"), readiness, time);

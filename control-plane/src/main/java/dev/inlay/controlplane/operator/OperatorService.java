@@ -86,30 +86,42 @@ final class OperatorService extends OperatorGrpc.OperatorImplBase {
 
     @Override
     public void listComponents(ListComponentsRequest request, StreamObserver<ListComponentResponse> out) {
-        respond(out, request.getNamespace(), caller -> ListComponentResponse.newBuilder()
-                .addAllComponents(list(ServedKind.COMPONENT, caller))
-                .build());
+        respond(
+                out,
+                request.getNamespace(),
+                caller -> ListComponentResponse.newBuilder()
+                        .addAllComponents(list(ServedKind.COMPONENT, caller))
+                        .build());
     }
 
     @Override
     public void getConfiguration(GetConfigurationRequest request, StreamObserver<GetConfigurationResponse> out) {
-        respond(out, request.getNamespace(), caller -> GetConfigurationResponse.newBuilder()
-                .setConfiguration(get(ServedKind.CONFIGURATION, caller, request.getName()))
-                .build());
+        respond(
+                out,
+                request.getNamespace(),
+                caller -> GetConfigurationResponse.newBuilder()
+                        .setConfiguration(get(ServedKind.CONFIGURATION, caller, request.getName()))
+                        .build());
     }
 
     @Override
     public void getResiliency(GetResiliencyRequest request, StreamObserver<GetResiliencyResponse> out) {
-        respond(out, request.getNamespace(), caller -> GetResiliencyResponse.newBuilder()
-                .setResiliency(get(ServedKind.RESILIENCY, caller, request.getName()))
-                .build());
+        respond(
+                out,
+                request.getNamespace(),
+                caller -> GetResiliencyResponse.newBuilder()
+                        .setResiliency(get(ServedKind.RESILIENCY, caller, request.getName()))
+                        .build());
     }
 
     @Override
     public void listResiliency(ListResiliencyRequest request, StreamObserver<ListResiliencyResponse> out) {
-        respond(out, request.getNamespace(), caller -> ListResiliencyResponse.newBuilder()
-                .addAllResiliencies(list(ServedKind.RESILIENCY, caller))
-                .build());
+        respond(
+                out,
+                request.getNamespace(),
+                caller -> ListResiliencyResponse.newBuilder()
+                        .addAllResiliencies(list(ServedKind.RESILIENCY, caller))
+                        .build());
     }
 
     /** The request has no namespace, so it is always rejected. */
@@ -120,39 +132,55 @@ final class OperatorService extends OperatorGrpc.OperatorImplBase {
 
     @Override
     public void listSubscriptionsV2(ListSubscriptionsRequest request, StreamObserver<ListSubscriptionsResponse> out) {
-        respond(out, request.getNamespace(), caller -> ListSubscriptionsResponse.newBuilder()
-                .addAllSubscriptions(list(ServedKind.SUBSCRIPTION, caller))
-                .build());
+        respond(
+                out,
+                request.getNamespace(),
+                caller -> ListSubscriptionsResponse.newBuilder()
+                        .addAllSubscriptions(list(ServedKind.SUBSCRIPTION, caller))
+                        .build());
     }
 
     @Override
     public void listHTTPEndpoints(ListHTTPEndpointsRequest request, StreamObserver<ListHTTPEndpointsResponse> out) {
-        respond(out, request.getNamespace(), caller -> ListHTTPEndpointsResponse.newBuilder()
-                .addAllHttpEndpoints(list(ServedKind.HTTP_ENDPOINT, caller))
-                .build());
+        respond(
+                out,
+                request.getNamespace(),
+                caller -> ListHTTPEndpointsResponse.newBuilder()
+                        .addAllHttpEndpoints(list(ServedKind.HTTP_ENDPOINT, caller))
+                        .build());
     }
 
     @Override
     public void listMCPServers(ListMCPServersRequest request, StreamObserver<ListMCPServersResponse> out) {
-        respond(out, request.getNamespace(), caller -> ListMCPServersResponse.newBuilder()
-                .addAllMcpServers(list(ServedKind.MCP_SERVER, caller))
-                .build());
+        respond(
+                out,
+                request.getNamespace(),
+                caller -> ListMCPServersResponse.newBuilder()
+                        .addAllMcpServers(list(ServedKind.MCP_SERVER, caller))
+                        .build());
     }
 
     @Override
     public void listWorkflowAccessPolicy(
             ListWorkflowAccessPolicyRequest request, StreamObserver<ListWorkflowAccessPolicyResponse> out) {
-        respond(out, request.getNamespace(), caller -> ListWorkflowAccessPolicyResponse.newBuilder()
-                .addAllPolicies(list(ServedKind.WORKFLOW_ACCESS_POLICY, caller))
-                .build());
+        respond(
+                out,
+                request.getNamespace(),
+                caller -> ListWorkflowAccessPolicyResponse.newBuilder()
+                        .addAllPolicies(list(ServedKind.WORKFLOW_ACCESS_POLICY, caller))
+                        .build());
     }
 
     @Override
     public void componentUpdate(ComponentUpdateRequest request, StreamObserver<ComponentUpdateEvent> out) {
-        stream(out, ServedKind.COMPONENT, request.getNamespace(), (json, type) -> ComponentUpdateEvent.newBuilder()
-                .setComponent(json)
-                .setType(type)
-                .build());
+        stream(
+                out,
+                ServedKind.COMPONENT,
+                request.getNamespace(),
+                (json, type) -> ComponentUpdateEvent.newBuilder()
+                        .setComponent(json)
+                        .setType(type)
+                        .build());
     }
 
     @Override
@@ -181,18 +209,26 @@ final class OperatorService extends OperatorGrpc.OperatorImplBase {
 
     @Override
     public void resiliencyUpdate(ResiliencyUpdateRequest request, StreamObserver<ResiliencyUpdateEvent> out) {
-        stream(out, ServedKind.RESILIENCY, request.getNamespace(), (json, type) -> ResiliencyUpdateEvent.newBuilder()
-                .setResiliency(json)
-                .setType(type)
-                .build());
+        stream(
+                out,
+                ServedKind.RESILIENCY,
+                request.getNamespace(),
+                (json, type) -> ResiliencyUpdateEvent.newBuilder()
+                        .setResiliency(json)
+                        .setType(type)
+                        .build());
     }
 
     @Override
     public void mCPServerUpdate(MCPServerUpdateRequest request, StreamObserver<MCPServerUpdateEvent> out) {
-        stream(out, ServedKind.MCP_SERVER, request.getNamespace(), (json, type) -> MCPServerUpdateEvent.newBuilder()
-                .setMcpServer(json)
-                .setType(type)
-                .build());
+        stream(
+                out,
+                ServedKind.MCP_SERVER,
+                request.getNamespace(),
+                (json, type) -> MCPServerUpdateEvent.newBuilder()
+                        .setMcpServer(json)
+                        .setType(type)
+                        .build());
     }
 
     @Override

@@ -62,7 +62,11 @@ final class ResourceCache {
      * @param resync the interval between resyncs; zero for none
      */
     ResourceCache(
-            KubernetesClient client, String watchedNamespace, Duration resync, ProcessReadiness readiness, TimeSource time) {
+            KubernetesClient client,
+            String watchedNamespace,
+            Duration resync,
+            ProcessReadiness readiness,
+            TimeSource time) {
         this.client = client;
         this.watchedNamespace = watchedNamespace;
         this.resync = resync;

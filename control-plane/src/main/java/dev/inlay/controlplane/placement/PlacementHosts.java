@@ -27,8 +27,9 @@ final class PlacementHosts {
         this.hosts = List.copyOf(hosts);
         for (PlacedHost host : hosts) {
             names.add(host.name());
-            host.actorTypes().forEach(type -> byType.computeIfAbsent(type, first -> new TreeSet<>())
-                    .add(host.name()));
+            host.actorTypes()
+                    .forEach(type -> byType.computeIfAbsent(type, first -> new TreeSet<>())
+                            .add(host.name()));
         }
     }
 

@@ -26,7 +26,8 @@ public final class HealthzServer extends PlainHttpServer {
     private static final int FAILED = 500;
     private static final int UNAVAILABLE = 503;
 
-    public HealthzServer(InetSocketAddress listen, ProcessReadiness readiness, List<Resource> resources, LoopResources loops) {
+    public HealthzServer(
+            InetSocketAddress listen, ProcessReadiness readiness, List<Resource> resources, LoopResources loops) {
         super(
                 "dapr.healthz",
                 "/healthz",
@@ -37,9 +38,11 @@ public final class HealthzServer extends PlainHttpServer {
     }
 
     private static void addRoutes(HttpServerRoutes routes, ProcessReadiness readiness, List<Resource> resources) {
-        routes.get("/healthz", (request, response) -> response.status(readiness.isReady() ? OK : UNAVAILABLE)
-                .header("Content-Length", "0")
-                .send());
+        routes.get(
+                "/healthz",
+                (request, response) -> response.status(readiness.isReady() ? OK : UNAVAILABLE)
+                        .header("Content-Length", "0")
+                        .send());
         resources.forEach(
                 resource -> routes.get(resource.path(), (request, response) -> send(resource.json(), response)));
     }

@@ -149,18 +149,24 @@ final class SchedulerService extends SchedulerGrpc.SchedulerImplBase {
     public void deleteByMetadata(DeleteByMetadataRequest request, StreamObserver<DeleteByMetadataResponse> caller) {
         JobMetadata metadata = request.getMetadata();
         String actor = metadata.getTarget().getActor().getId();
-        respond(caller, () -> deleteAll(
-                        metadata,
-                        () -> request.getIdPrefixMatch() ? JobKeys.target(metadata) + actor : JobKeys.prefix(metadata))
-                .thenReturn(DeleteByMetadataResponse.getDefaultInstance()));
+        respond(
+                caller,
+                () -> deleteAll(
+                                metadata,
+                                () -> request.getIdPrefixMatch()
+                                        ? JobKeys.target(metadata) + actor
+                                        : JobKeys.prefix(metadata))
+                        .thenReturn(DeleteByMetadataResponse.getDefaultInstance()));
     }
 
     @Override
     public void deleteByNamePrefix(
             DeleteByNamePrefixRequest request, StreamObserver<DeleteByNamePrefixResponse> caller) {
         JobMetadata metadata = request.getMetadata();
-        respond(caller, () -> deleteAll(metadata, () -> JobKeys.prefix(metadata) + request.getNamePrefix())
-                .thenReturn(DeleteByNamePrefixResponse.getDefaultInstance()));
+        respond(
+                caller,
+                () -> deleteAll(metadata, () -> JobKeys.prefix(metadata) + request.getNamePrefix())
+                        .thenReturn(DeleteByNamePrefixResponse.getDefaultInstance()));
     }
 
     private Mono<Void> deleteAll(JobMetadata metadata, Supplier<String> prefix) {

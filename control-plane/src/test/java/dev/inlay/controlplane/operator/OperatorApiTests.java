@@ -103,9 +103,8 @@ class OperatorApiTests {
         }
         // An invalid resource outside of the caller's scope must not break the list.
         endpoint("broken", "missing", "other");
-        await().until(() ->
-                api.resources.list(ServedKind.HTTP_ENDPOINT, "lab").size() == 3
-                        && api.resources.list(ServedKind.MCP_SERVER, "lab").size() == 2);
+        await().until(() -> api.resources.list(ServedKind.HTTP_ENDPOINT, "lab").size() == 3
+                && api.resources.list(ServedKind.MCP_SERVER, "lab").size() == 2);
 
         assertThat(api.blocking()
                         .listHTTPEndpoints(ListHTTPEndpointsRequest.newBuilder()
@@ -151,10 +150,8 @@ class OperatorApiTests {
                                     Map.of("otel", Map.of("headers", List.of(TestResources.reference("key")))))));
         }
         api.create(
-                ServedKind.CONFIGURATION,
-                TestResources.resource(ServedKind.CONFIGURATION, "plain", "lab", Map.of()));
-        await().until(() ->
-                api.resources.list(ServedKind.CONFIGURATION, "lab").size() == 3);
+                ServedKind.CONFIGURATION, TestResources.resource(ServedKind.CONFIGURATION, "plain", "lab", Map.of()));
+        await().until(() -> api.resources.list(ServedKind.CONFIGURATION, "lab").size() == 3);
         assertThat(TestResources.json(configuration("others")).toString())
                 .as("without pods the Configuration of the application is not known")
                 .contains("secret");

@@ -78,11 +78,8 @@ class OperatorStreamsTests {
         await().until(() -> api.resources.listenerCount(ServedKind.CONFIGURATION) == 1);
 
         api.create(
-                ServedKind.CONFIGURATION,
-                TestResources.resource(ServedKind.CONFIGURATION, "others", "lab", Map.of()));
-        api.create(
-                ServedKind.CONFIGURATION,
-                TestResources.resource(ServedKind.CONFIGURATION, "mine", "lab", Map.of()));
+                ServedKind.CONFIGURATION, TestResources.resource(ServedKind.CONFIGURATION, "others", "lab", Map.of()));
+        api.create(ServedKind.CONFIGURATION, TestResources.resource(ServedKind.CONFIGURATION, "mine", "lab", Map.of()));
 
         await().untilAsserted(() -> assertThat(stream.events)
                 .extracting(event -> TestResources.json(event.getConfiguration())

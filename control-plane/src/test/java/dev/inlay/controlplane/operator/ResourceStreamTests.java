@@ -27,8 +27,8 @@ class ResourceStreamTests {
 
     @Test
     void theStreamEndsWhenMoreThanTenChangesAreWaiting() {
-        ResourceCache resources =
-                new ResourceCache(client, "", Duration.ZERO, new ProcessReadiness(TimeSource.system()), TimeSource.system());
+        ResourceCache resources = new ResourceCache(
+                client, "", Duration.ZERO, new ProcessReadiness(TimeSource.system()), TimeSource.system());
         ResourceStream stream = new ResourceStream("lab", "app", all -> true);
         AtomicInteger listenersAtEnd = new AtomicInteger(-1);
         Flux<VisibleChange> changes = stream.of(resources, ServedKind.COMPONENT, (kind, change) -> change)
@@ -50,8 +50,8 @@ class ResourceStreamTests {
 
     @Test
     void changesInOtherNamespacesAreNotStreamed() {
-        ResourceCache resources =
-                new ResourceCache(client, "", Duration.ZERO, new ProcessReadiness(TimeSource.system()), TimeSource.system());
+        ResourceCache resources = new ResourceCache(
+                client, "", Duration.ZERO, new ProcessReadiness(TimeSource.system()), TimeSource.system());
         ResourceStream stream = new ResourceStream("other", "app", all -> true);
 
         StepVerifier.create(stream.of(resources, ServedKind.COMPONENT, (kind, change) -> change))

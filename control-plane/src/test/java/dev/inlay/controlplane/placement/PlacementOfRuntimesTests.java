@@ -172,9 +172,10 @@ class PlacementOfRuntimesTests {
 
         second.host(Set.of()).subscribe();
 
-        await().atMost(LIMIT).untilAsserted(() -> assertThat(CARTS)
-                .filteredOn(cart -> first.find("Cart", cart) == null)
-                .containsExactly(busy.get()));
+        await().atMost(LIMIT)
+                .untilAsserted(() -> assertThat(CARTS)
+                        .filteredOn(cart -> first.find("Cart", cart) == null)
+                        .containsExactly(busy.get()));
         drained.tryEmitEmpty();
         awaitSpread(List.of(first), FIRST);
     }
@@ -207,11 +208,12 @@ class PlacementOfRuntimesTests {
                 awaitSpread(List.of(join(FIRST)), FIRST);
                 joinAsDaprd(channel, "wholesale");
 
-                await().atMost(LIMIT).untilAsserted(() -> assertThat(log.get().lines())
-                        .filteredOn(line -> line.contains(
-                                "the actor type 'Cart' is hosted by several applications: shop, wholesale"))
-                        .hasSize(2)
-                        .allMatch(line -> line.contains("level=error")));
+                await().atMost(LIMIT)
+                        .untilAsserted(() -> assertThat(log.get().lines())
+                                .filteredOn(line -> line.contains(
+                                        "the actor type 'Cart' is hosted by several applications: shop, wholesale"))
+                                .hasSize(2)
+                                .allMatch(line -> line.contains("level=error")));
             });
         } finally {
             channel.shutdownNow();

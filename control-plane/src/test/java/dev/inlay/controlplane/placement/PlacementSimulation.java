@@ -194,8 +194,10 @@ final class PlacementSimulation implements OrderSink {
 
     @Override
     public void assign(long stream, PlacementHosts table, List<EarlierRing> earlier) {
-        receive(stream, () -> "assign " + describe(table) + " " + earlier, host -> ((SimulatedVersionedHost) host)
-                .assign(table, earlier));
+        receive(
+                stream,
+                () -> "assign " + describe(table) + " " + earlier,
+                host -> ((SimulatedVersionedHost) host).assign(table, earlier));
     }
 
     @Override

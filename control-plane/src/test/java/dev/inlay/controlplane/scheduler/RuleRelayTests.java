@@ -1,6 +1,5 @@
 package dev.inlay.controlplane.scheduler;
 
-import dev.inlay.internal.boot.ManagedRuntime;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatNoException;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -9,6 +8,7 @@ import static org.awaitility.Awaitility.await;
 import dev.inlay.RuntimeOptions;
 import dev.inlay.component.AppIdentity;
 import dev.inlay.internal.app.AppHealth;
+import dev.inlay.internal.boot.ManagedRuntime;
 import dev.inlay.internal.boot.RuntimeBuilder;
 import dev.inlay.internal.network.scheduler.SchedulerRules;
 import dev.inlay.internal.peer.ServiceAddresses;
@@ -164,8 +164,9 @@ class RuleRelayTests implements ClientInterceptor {
         ManagedRuntime old = runtime(PAID);
 
         runtime(PAID, REFUNDED);
-        eventually().untilAsserted(() -> assertThatThrownBy(() -> deliver(old, "refunded"))
-                .hasMessageContaining("only another instance"));
+        eventually()
+                .untilAsserted(() -> assertThatThrownBy(() -> deliver(old, "refunded"))
+                        .hasMessageContaining("only another instance"));
         assertThatNoException().isThrownBy(() -> deliver(old, "offered"));
 
         cleanup.pop().run();

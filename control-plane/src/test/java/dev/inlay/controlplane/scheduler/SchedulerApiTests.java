@@ -221,10 +221,13 @@ class SchedulerApiTests {
                 .setConcurrencyKey("k".repeat(10_000))
                 .build();
 
-        assertStatus(Status.Code.INVALID_ARGUMENT, "apart from its data", () -> shop.api()
-                .scheduleJob(shop.request("order", LATER).toBuilder()
-                        .setMetadata(large)
-                        .build()));
+        assertStatus(
+                Status.Code.INVALID_ARGUMENT,
+                "apart from its data",
+                () -> shop.api()
+                        .scheduleJob(shop.request("order", LATER).toBuilder()
+                                .setMetadata(large)
+                                .build()));
     }
 
     @Test
@@ -427,8 +430,9 @@ class SchedulerApiTests {
     void namesItselfAsTheOnlyReplica() {
         var hosts = shop.api().watchHosts(WatchHostsRequest.getDefaultInstance());
 
-        assertThat(hosts.next().getHostsList()).singleElement().satisfies(host -> assertThat(host.getAddress())
-                .isEqualTo("127.0.0.1:" + port));
+        assertThat(hosts.next().getHostsList())
+                .singleElement()
+                .satisfies(host -> assertThat(host.getAddress()).isEqualTo("127.0.0.1:" + port));
     }
 
     @Test

@@ -66,13 +66,15 @@ class SchedulerFailoverTests {
 
     @BeforeAll
     static void startServers() throws IOException, SQLException {
-        servers = new PostgresPair(folder, (data, port) -> EmbeddedPostgres.builder()
-                .setPort(port)
-                .setDataDirectory(data)
-                .setCleanDataDirectory(false)
-                .setPGStartupWait(Calls.TIMEOUT)
-                .setServerConfig("synchronous_commit", "on")
-                .start());
+        servers = new PostgresPair(
+                folder,
+                (data, port) -> EmbeddedPostgres.builder()
+                        .setPort(port)
+                        .setDataDirectory(data)
+                        .setCleanDataDirectory(false)
+                        .setPGStartupWait(Calls.TIMEOUT)
+                        .setServerConfig("synchronous_commit", "on")
+                        .start());
     }
 
     @AfterAll

@@ -282,7 +282,8 @@ final class SimulatedCluster {
                         runningKeys.remove(key);
                         if (!isClosed && !replica.isDown) {
                             returned.add(attempt(delivery.trigger()));
-                            connection.finish(delivery.id(), succeeds ? TriggerOutcome.SUCCEEDED : TriggerOutcome.failed("no"));
+                            connection.finish(
+                                    delivery.id(), succeeds ? TriggerOutcome.SUCCEEDED : TriggerOutcome.failed("no"));
                         }
                     },
                     1 + random.nextInt(300),

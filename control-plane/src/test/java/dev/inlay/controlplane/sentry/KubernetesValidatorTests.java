@@ -175,8 +175,9 @@ class KubernetesValidatorTests {
                                     .setToken(TOKEN)
                                     .setCertificateSigningRequest(ByteString.copyFromUtf8("any"))
                                     .build()))
-                    .isInstanceOfSatisfying(RejectedException.class, rejected -> assertThat(rejected.isTransient())
-                            .isTrue());
+                    .isInstanceOfSatisfying(
+                            RejectedException.class,
+                            rejected -> assertThat(rejected.isTransient()).isTrue());
         }
     }
 }

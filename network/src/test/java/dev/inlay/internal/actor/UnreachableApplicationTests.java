@@ -1,6 +1,5 @@
 package dev.inlay.internal.actor;
 
-import dev.inlay.internal.boot.ManagedRuntime;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
@@ -18,6 +17,7 @@ import dev.inlay.internal.app.AppChannel;
 import dev.inlay.internal.app.AppHealth;
 import dev.inlay.internal.app.AppOptions;
 import dev.inlay.internal.app.GrpcCallbacks;
+import dev.inlay.internal.boot.ManagedRuntime;
 import dev.inlay.internal.boot.RuntimeBuilder;
 import dev.inlay.internal.job.client.RawJobClient;
 import dev.inlay.internal.network.app.AppChannels;
@@ -134,7 +134,8 @@ class UnreachableApplicationTests implements AppChannel {
 
     private void schedule(String kind) {
         JobTarget target = kind.equals("job") ? JobTarget.APPLICATION : JobTarget.actor("Cart", "42");
-        JobSpec job = new JobSpec(new JobKey(target, "once"), null, "1s", null, null, JobData.NONE, new FailurePolicy.Drop());
+        JobSpec job =
+                new JobSpec(new JobKey(target, "once"), null, "1s", null, null, JobData.NONE, new FailurePolicy.Drop());
         runtime.client(RawJobClient.class).schedule(job, false).block(LIMIT);
     }
 

@@ -1,12 +1,12 @@
 package dev.inlay.internal.endpoint;
 
-import dev.inlay.internal.boot.ManagedRuntime;
 import static dev.inlay.internal.endpoint.ApiServerFixture.LIMIT;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.inlay.RuntimeOptions;
 import dev.inlay.internal.app.AppHealth;
+import dev.inlay.internal.boot.ManagedRuntime;
 import dev.inlay.internal.boot.RuntimeBuilder;
 import dev.inlay.internal.job.store.local.JobStores;
 import dev.inlay.internal.network.api.http.HttpApiServer;

@@ -67,9 +67,10 @@ class StreamingTests {
     @Test
     void an_incomplete_request_reaches_the_application() throws IOException {
         Sinks.Many<String> pieces = Sinks.many().unicast().onBackpressureBuffer();
-        api.application = request -> Mono.just(streaming(request.body().stream().doOnNext(piece -> pieces.tryEmitNext(
-                        StandardCharsets.UTF_8.decode(piece.duplicate()).toString())
-                .orThrow())));
+        api.application = request -> Mono.just(streaming(request.body().stream()
+                .doOnNext(piece -> pieces.tryEmitNext(
+                                StandardCharsets.UTF_8.decode(piece.duplicate()).toString())
+                        .orThrow())));
         api.start();
         try (Socket socket = api.connect()) {
             ApiServerFixture.write(

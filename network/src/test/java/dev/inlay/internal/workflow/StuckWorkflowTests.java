@@ -269,9 +269,10 @@ class StuckWorkflowTests {
             IntStream.range(0, 4).forEach(number -> lab.start("call", "w" + number, "x"));
             lab.pass(Duration.ofSeconds(1));
 
-            IntStream.range(0, 4).forEach(number -> assertThat(
-                            lab.status("w" + number).getOutput().getValue())
-                    .isEqualTo("x"));
+            IntStream.range(0, 4)
+                    .forEach(number -> assertThat(
+                                    lab.status("w" + number).getOutput().getValue())
+                            .isEqualTo("x"));
         }
 
         @Test

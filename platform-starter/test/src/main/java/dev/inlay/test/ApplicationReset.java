@@ -1,8 +1,8 @@
 package dev.inlay.test;
 
-import dev.inlay.internal.boot.ManagedRuntime;
 import dev.inlay.InlayRuntime;
 import dev.inlay.internal.binding.BindingRegistry;
+import dev.inlay.internal.boot.ManagedRuntime;
 import dev.inlay.spring.test.TestEvents;
 import java.time.Duration;
 import java.time.Instant;
@@ -66,7 +66,9 @@ final class ApplicationReset {
 
     private void resetRuntime(Mono<Void> stores) {
         CompletableFuture<?> done = scheduler
-                .unattended(scheduler.work(() -> "the reset between tests", Mono.defer(() -> ManagedRuntime.of(runtime).reset(stores))))
+                .unattended(scheduler.work(
+                        () -> "the reset between tests",
+                        Mono.defer(() -> ManagedRuntime.of(runtime).reset(stores))))
                 .toFuture();
         awaitIdle();
         if (!done.isDone()) {

@@ -90,14 +90,13 @@ record FailingComponent(
                 || target instanceof ConfigurationStore) {
             return new ConnectException(message);
         }
-        StateError code =
-                switch (operation) {
-                    case "set", "apply", "bulk" -> StateError.SAVE;
-                    case "delete", "deleteWithPrefix" -> StateError.DELETE;
-                    case "transact" -> StateError.TRANSACTION;
-                    case "query" -> StateError.QUERY;
-                    default -> StateError.GET;
-                };
+        StateError code = switch (operation) {
+            case "set", "apply", "bulk" -> StateError.SAVE;
+            case "delete", "deleteWithPrefix" -> StateError.DELETE;
+            case "transact" -> StateError.TRANSACTION;
+            case "query" -> StateError.QUERY;
+            default -> StateError.GET;
+        };
         return StateStoreUnavailableException.withoutEffect(code, message, null);
     }
 

@@ -108,7 +108,8 @@ class VirtualTimeAutoConfiguration {
 
     @Bean
     InlayRuntimeCustomizer inlayVirtualTimeCustomizer(VirtualTime time, TestComponents components) {
-        return builder -> RuntimeBuilder.of(builder).time(TimeSource.of(time.scheduler())).factoryDecorator(components::decorate);
+        return builder ->
+                RuntimeBuilder.of(builder).time(TimeSource.of(time.scheduler())).factoryDecorator(components::decorate);
     }
 
     @Bean

@@ -57,7 +57,8 @@ public final class ActorHosting implements ActorRegistry {
      * @param hasStateStore whether there is a state store for actors; applications outside of this process need one
      * @param reminders receives due reminders of the hosted types
      */
-    public ActorHosting(BlockContext context, Placement placement, BooleanSupplier hasStateStore, JobHandler reminders) {
+    public ActorHosting(
+            BlockContext context, Placement placement, BooleanSupplier hasStateStore, JobHandler reminders) {
         this.context = context;
         this.placement = placement;
         this.hasStateStore = hasStateStore;

@@ -44,10 +44,10 @@ final class ActorStreams {
 
     /** The responses of whichever instance has the actor. Reconnects with a back-off, and at once when the actor moves. Never ends. */
     Flux<InvokeResponse> follow(ActorKey actor, Supplier<InvokeRequest> request) {
-        return repeated(
-                locations(actor).mapNotNull(location -> location.orElse(null)).flatMap(location -> repeated(
-                                open(location, actor, request))
-                        .takeUntilOther(awaitMove(actor, location))));
+        return repeated(locations(actor)
+                .mapNotNull(location -> location.orElse(null))
+                .flatMap(location ->
+                        repeated(open(location, actor, request)).takeUntilOther(awaitMove(actor, location))));
     }
 
     Flux<InvokeResponse> once(ActorKey actor, Supplier<InvokeRequest> request) {

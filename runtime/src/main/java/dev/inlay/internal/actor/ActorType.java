@@ -26,7 +26,6 @@ public record ActorType(
     /** Dapr's default. */
     public static final Duration DEFAULT_DRAIN_TIMEOUT = Duration.ofSeconds(2);
 
-
     public ActorType {
         if (callTimeout != null && callTimeout.isNegative()) {
             throw new IllegalArgumentException("the call timeout of actor type '" + name + "' is "

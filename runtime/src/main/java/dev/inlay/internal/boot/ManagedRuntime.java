@@ -1,11 +1,11 @@
 package dev.inlay.internal.boot;
 
-import dev.inlay.internal.endpoint.ApiBackend;
+import dev.inlay.InlayRuntime;
 import dev.inlay.internal.app.AppChannel;
 import dev.inlay.internal.app.AppHealth;
 import dev.inlay.internal.cluster.ClusterStatus;
+import dev.inlay.internal.endpoint.ApiBackend;
 import dev.inlay.internal.endpoint.Shutdown;
-import dev.inlay.InlayRuntime;
 import org.jspecify.annotations.Nullable;
 import reactor.core.publisher.Mono;
 
@@ -77,5 +77,4 @@ public interface ManagedRuntime extends InlayRuntime {
      * is known to.
      */
     @Nullable String secondInstanceWarning();
-
 }

@@ -53,6 +53,7 @@ public final class RuntimeEngine implements Engine {
 
     @Override
     public Instant dueTime(@Nullable String dueTime, Instant enqueued) {
-        return Objects.requireNonNull(TriggerTimes.of(null, dueTime, null, null, enqueued, ZoneOffset.UTC).first());
+        return Objects.requireNonNull(TriggerTimes.of(null, dueTime, null, null, enqueued, ZoneOffset.UTC)
+                .first());
     }
 }

@@ -1,6 +1,5 @@
 package dev.inlay.internal.boot;
 
-import dev.inlay.internal.component.ComponentResources;
 import dev.inlay.component.ComponentManifest;
 import dev.inlay.component.Fault;
 import dev.inlay.component.InvalidManifestException;
@@ -9,6 +8,7 @@ import dev.inlay.internal.block.BlockManifests;
 import dev.inlay.internal.block.BlockSettings;
 import dev.inlay.internal.component.ComponentLookup;
 import dev.inlay.internal.component.ComponentRegistry;
+import dev.inlay.internal.component.ComponentResources;
 import dev.inlay.internal.component.ConfigurationManifest;
 import dev.inlay.internal.component.Manifests;
 import dev.inlay.internal.component.Resource;

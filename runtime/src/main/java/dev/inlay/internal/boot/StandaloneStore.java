@@ -1,6 +1,5 @@
 package dev.inlay.internal.boot;
 
-import dev.inlay.internal.component.ComponentResources;
 import dev.inlay.component.Component;
 import dev.inlay.component.ComponentManifest;
 import dev.inlay.component.Fault;
@@ -8,6 +7,7 @@ import dev.inlay.component.InvalidManifestException;
 import dev.inlay.component.MetadataItem;
 import dev.inlay.configuration.ConfigurationClient;
 import dev.inlay.internal.component.ComponentRegistry;
+import dev.inlay.internal.component.ComponentResources;
 import dev.inlay.internal.component.Manifests;
 import dev.inlay.internal.component.ResourceKind;
 import dev.inlay.internal.configuration.ConfigurationBlock;

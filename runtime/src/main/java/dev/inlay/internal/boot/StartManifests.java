@@ -1,11 +1,11 @@
 package dev.inlay.internal.boot;
 
-import dev.inlay.internal.component.ComponentResources;
 import dev.inlay.InlayRuntime;
 import dev.inlay.component.ComponentManifest;
 import dev.inlay.component.Fault;
 import dev.inlay.component.InvalidManifestException;
 import dev.inlay.component.ResourceSource;
+import dev.inlay.internal.component.ComponentResources;
 import dev.inlay.internal.component.InvalidComponent;
 import dev.inlay.internal.component.Manifests;
 import dev.inlay.internal.component.Resource;

@@ -76,10 +76,11 @@ public final class ApplicationJobs {
     /** The members that trigger these jobs. */
     Mono<List<MemberDescription>> members() {
         // The last member may have been killed, and then nobody is left to evict it.
-        return Mono.defer(store::whenReady).flatMap(ready -> listed(ready)
-                .flatMap(found -> found.isEmpty()
-                        ? Mono.just(found)
-                        : ready.evictExpired().then(listed(ready))));
+        return Mono.defer(store::whenReady)
+                .flatMap(ready -> listed(ready)
+                        .flatMap(found -> found.isEmpty()
+                                ? Mono.just(found)
+                                : ready.evictExpired().then(listed(ready))));
     }
 
     /** The same without evicting any. */
@@ -89,9 +90,10 @@ public final class ApplicationJobs {
 
     private Mono<List<MemberDescription>> listed(ClusterStore ready) {
         AppIdentity own = new AppIdentity(app.appId(), app.namespaceOrDefault());
-        return Mono.defer(ready::list).map(list -> list.rows().stream()
-                .map(row -> MemberDescription.parse(row.description()))
-                .filter(member -> member.app().equals(own) && !member.isClient())
-                .toList());
+        return Mono.defer(ready::list)
+                .map(list -> list.rows().stream()
+                        .map(row -> MemberDescription.parse(row.description()))
+                        .filter(member -> member.app().equals(own) && !member.isClient())
+                        .toList());
     }
 }

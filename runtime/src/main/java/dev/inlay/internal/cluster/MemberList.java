@@ -149,9 +149,10 @@ record MemberList(String self, long version, Map<String, Entry> members) {
             PeerAddress address = host.address();
             String appId = host.app().appId();
             if (address != null && host.app().namespace().equals(namespace)) {
-                host.actorTypes().forEach(type -> hosts.computeIfAbsent(type, first -> new HashMap<>())
-                        .computeIfAbsent(appId, first -> new HashMap<>())
-                        .put(address.toString(), appId));
+                host.actorTypes()
+                        .forEach(type -> hosts.computeIfAbsent(type, first -> new HashMap<>())
+                                .computeIfAbsent(appId, first -> new HashMap<>())
+                                .put(address.toString(), appId));
             }
         }
         return hosts;

@@ -75,8 +75,9 @@ record NonMemberScheduler(NonMember nonMember, JobScheduler alone, ClusterJobSch
 
     @Override
     public <Q, A> Mono<A> call(ControlCall<Q, A> operation, Q request) {
-        return decided().flatMap(scheduler -> Objects.requireNonNull(scheduler.extension(JobControl.class))
-                .call(operation, request));
+        return decided()
+                .flatMap(scheduler -> Objects.requireNonNull(scheduler.extension(JobControl.class))
+                        .call(operation, request));
     }
 
     @Override

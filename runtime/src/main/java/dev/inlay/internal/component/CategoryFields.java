@@ -1,8 +1,8 @@
 package dev.inlay.internal.component;
 
-import dev.inlay.internal.support.ComponentTexts;
 import dev.inlay.component.ComponentFactory;
 import dev.inlay.component.MetadataField;
+import dev.inlay.internal.support.ComponentTexts;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;

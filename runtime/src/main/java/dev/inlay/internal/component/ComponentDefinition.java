@@ -1,6 +1,5 @@
 package dev.inlay.internal.component;
 
-import dev.inlay.internal.support.ComponentTexts;
 import dev.inlay.component.Component;
 import dev.inlay.component.ComponentContext;
 import dev.inlay.component.ComponentFactory;
@@ -9,6 +8,7 @@ import dev.inlay.component.ComponentMetadata;
 import dev.inlay.component.InvalidComponentException;
 import dev.inlay.component.MetadataField;
 import dev.inlay.component.MetadataItem;
+import dev.inlay.internal.support.ComponentTexts;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;

@@ -113,5 +113,4 @@ public final class ComponentResources {
         }
         return new MetadataItem.Value(name, value);
     }
-
 }

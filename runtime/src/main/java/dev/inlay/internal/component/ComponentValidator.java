@@ -1,6 +1,5 @@
 package dev.inlay.internal.component;
 
-import dev.inlay.internal.support.ComponentTexts;
 import dev.inlay.component.AppIdentity;
 import dev.inlay.component.ComponentContext;
 import dev.inlay.component.ComponentFactory;
@@ -13,6 +12,7 @@ import dev.inlay.component.MetadataField;
 import dev.inlay.component.MetadataItem;
 import dev.inlay.component.SecretSource;
 import dev.inlay.internal.encryption.Keyring;
+import dev.inlay.internal.support.ComponentTexts;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.LinkedHashMap;

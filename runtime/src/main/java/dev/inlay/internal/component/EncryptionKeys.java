@@ -1,11 +1,11 @@
 package dev.inlay.internal.component;
 
-import dev.inlay.internal.support.ComponentTexts;
 import dev.inlay.component.ComponentManifest;
 import dev.inlay.component.ComponentMetadata;
 import dev.inlay.component.Fault;
 import dev.inlay.component.MetadataItem;
 import dev.inlay.internal.encryption.Keyring;
+import dev.inlay.internal.support.ComponentTexts;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;

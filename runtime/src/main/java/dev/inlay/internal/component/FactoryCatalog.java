@@ -1,15 +1,14 @@
 package dev.inlay.internal.component;
 
-import dev.inlay.internal.support.ComponentTexts;
 import dev.inlay.component.ComponentFactory;
 import dev.inlay.component.ComponentFactorySource;
 import dev.inlay.component.ComponentManifest;
 import dev.inlay.component.Fault;
+import dev.inlay.internal.support.ComponentTexts;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 import java.util.ServiceLoader;
@@ -133,8 +132,9 @@ public final class FactoryCatalog {
             return "has been removed from Dapr, and Inlay does not have it (expected: "
                     + (similar.isEmpty() ? "" : similar + "; or ") + "no such manifest)";
         }
-        List<String> siblings =
-                types().filter(other -> ComponentTexts.category(other).equals(ComponentTexts.category(type))).toList();
+        List<String> siblings = types().filter(
+                        other -> ComponentTexts.category(other).equals(ComponentTexts.category(type)))
+                .toList();
         String hint = SimilarNames.hint(
                 type, Stream.concat(types(), known.ofInlay().stream()).toList());
         String expected = siblings.isEmpty()

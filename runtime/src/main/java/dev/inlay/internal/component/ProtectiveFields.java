@@ -1,8 +1,8 @@
 package dev.inlay.internal.component;
 
-import dev.inlay.internal.support.ComponentTexts;
 import dev.inlay.component.ComponentManifest;
 import dev.inlay.component.MetadataItem;
+import dev.inlay.internal.support.ComponentTexts;
 import java.util.List;
 import java.util.Locale;
 

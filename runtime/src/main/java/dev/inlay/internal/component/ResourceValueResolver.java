@@ -54,8 +54,9 @@ public final class ResourceValueResolver {
                     ComponentHandle<SecretSource> store = components.find(SecretSource.class, name);
                     return store == null
                             ? Mono.error(components.notFoundError(SecretSource.class, name))
-                            : store.whenReady().flatMap(ready -> new SecretReferences(secrets, name, place)
-                                    .resolve(ready, app.namespace()));
+                            : store.whenReady()
+                                    .flatMap(ready ->
+                                            new SecretReferences(secrets, name, place).resolve(ready, app.namespace()));
                 })
                 .map(found -> combine(items, found.requiring(gap -> true).values(), place));
     }

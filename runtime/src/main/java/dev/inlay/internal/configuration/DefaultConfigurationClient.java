@@ -65,9 +65,12 @@ final class DefaultConfigurationClient implements ConfigurationClient {
             String store, Collection<String> keys, Map<String, String> metadata) {
         UnaryOperator<Throwable> failure = failure(ConfigurationError.GET, store, keys);
         Set<String> distinct = Set.copyOf(keys);
-        return stores.call(store, "get", failure, ready -> ready.attempt(
-                                () -> ready.component().get(distinct, metadata))
-                        .onErrorMap(failure))
+        return stores.call(
+                        store,
+                        "get",
+                        failure,
+                        ready -> ready.attempt(() -> ready.component().get(distinct, metadata))
+                                .onErrorMap(failure))
                 .onErrorMap(error -> CallerErrors.explain(error, "read from the configuration store '" + store + "'"));
     }
 
@@ -89,8 +92,11 @@ final class DefaultConfigurationClient implements ConfigurationClient {
                     subscriptions.incrementAndGet();
                     return Disposables.swap();
                 },
-                held -> stores.call(store, "subscribe", failure, ready -> start(request, ready, held)
-                                .onErrorMap(failure))
+                held -> stores.call(
+                                store,
+                                "subscribe",
+                                failure,
+                                ready -> start(request, ready, held).onErrorMap(failure))
                         .flatMapMany(Function.identity()),
                 held -> {
                     held.dispose();

@@ -184,18 +184,17 @@ final class VersionReading {
     private static boolean meets(Difference difference, @Nullable Object tree) {
         String name = difference.name();
         for (Object value : difference.path().select(tree)) {
-            boolean isMet =
-                    switch (difference.type()) {
-                        case ADDED, REQUIRED -> value instanceof Map<?, ?> object && !object.containsKey(name);
-                        case REMOVED -> value instanceof Map<?, ?> object && object.get(name) != null;
-                        case REJECTED -> value instanceof Map<?, ?> object && object.containsKey(name);
-                        case RENAMED ->
-                            value instanceof Map<?, ?> object
-                                    && object.get(name) != null
-                                    && !object.keySet().containsAll(difference.others());
-                        case UNKNOWN_CONSTANT -> value != null && name.equals(value.toString());
-                        case RETYPED, UNKNOWN_SUBTYPE -> true;
-                    };
+            boolean isMet = switch (difference.type()) {
+                case ADDED, REQUIRED -> value instanceof Map<?, ?> object && !object.containsKey(name);
+                case REMOVED -> value instanceof Map<?, ?> object && object.get(name) != null;
+                case REJECTED -> value instanceof Map<?, ?> object && object.containsKey(name);
+                case RENAMED ->
+                    value instanceof Map<?, ?> object
+                            && object.get(name) != null
+                            && !object.keySet().containsAll(difference.others());
+                case UNKNOWN_CONSTANT -> value != null && name.equals(value.toString());
+                case RETYPED, UNKNOWN_SUBTYPE -> true;
+            };
             if (isMet) {
                 return true;
             }

@@ -76,12 +76,16 @@ public final class Conversations implements ConversationClient {
             // The text of a refusal may quote the prompt, so it bypasses the observation, whose errors go to traces and
             // logs.
             AtomicReference<@Nullable Throwable> refusal = new AtomicReference<>();
-            return models.call(component, "converse", failure, model -> answer(model, prompt)
-                            .onErrorMap(RejectedPromptException.class, original -> {
-                                refusal.set(original);
-                                return new RejectedPromptException("the service has refused the request");
-                            })
-                            .onErrorMap(failure))
+            return models.call(
+                            component,
+                            "converse",
+                            failure,
+                            model -> answer(model, prompt)
+                                    .onErrorMap(RejectedPromptException.class, original -> {
+                                        refusal.set(original);
+                                        return new RejectedPromptException("the service has refused the request");
+                                    })
+                                    .onErrorMap(failure))
                     .onErrorMap(error -> {
                         Throwable original = refusal.get();
                         return original == null ? error : failure.apply(original);

@@ -36,12 +36,11 @@ final class RequestCheck {
     }
 
     private static void checkChoice(String choice, List<String> tools) {
-        boolean isValid =
-                switch (choice) {
-                    case "auto", "none" -> true;
-                    case "required" -> !tools.isEmpty();
-                    default -> tools.contains(choice);
-                };
+        boolean isValid = switch (choice) {
+            case "auto", "none" -> true;
+            case "required" -> !tools.isEmpty();
+            default -> tools.contains(choice);
+        };
         if (!isValid) {
             throw new IllegalArgumentException("the tool choice '" + choice + "' matches no tool (expected: "
                     + (tools.isEmpty() ? "tools in the request" : "auto, none, required, or one of " + tools) + ")");

@@ -51,16 +51,22 @@ final class ProviderCalls implements RawCryptoClient {
     }
 
     Mono<Segments> beginEncryption(String provider, EncryptOptions options) {
-        return compute(FileKey::random).flatMap(key -> call(
-                        provider,
-                        reason -> "failed to wrap the file key: " + reason,
-                        keys -> keys.wrapKey(options.keyName(), options.algorithm(), key.bytes()))
-                .switchIfEmpty(Mono.error(() -> InlayException.of(CryptoError.KEY, "the provider returned no key")))
-                .flatMap(wrapped -> compute(() -> {
-                    Manifest manifest = new Manifest(
-                            options.storedKeyName(), options.algorithm(), wrapped, options.cipher(), key.noncePrefix());
-                    return Segments.encrypting(key, options.cipher(), Header.write(manifest, key));
-                })));
+        return compute(FileKey::random)
+                .flatMap(key -> call(
+                                provider,
+                                reason -> "failed to wrap the file key: " + reason,
+                                keys -> keys.wrapKey(options.keyName(), options.algorithm(), key.bytes()))
+                        .switchIfEmpty(
+                                Mono.error(() -> InlayException.of(CryptoError.KEY, "the provider returned no key")))
+                        .flatMap(wrapped -> compute(() -> {
+                            Manifest manifest = new Manifest(
+                                    options.storedKeyName(),
+                                    options.algorithm(),
+                                    wrapped,
+                                    options.cipher(),
+                                    key.noncePrefix());
+                            return Segments.encrypting(key, options.cipher(), Header.write(manifest, key));
+                        })));
     }
 
     /** @param keyName empty for the one in the header */
@@ -90,9 +96,13 @@ final class ProviderCalls implements RawCryptoClient {
         UnaryOperator<Throwable> failure = error -> new InlayException(
                 CryptoError.KEY, CryptoError.KEY.text(problem.apply(ErrorMessages.of(error))), error);
         return providers
-                .call(provider, OPERATION, failure, ready -> ready.attempt(() -> attempt.apply(ready.component()))
-                        .onErrorMap(failure)
-                        .single())
+                .call(
+                        provider,
+                        OPERATION,
+                        failure,
+                        ready -> ready.attempt(() -> attempt.apply(ready.component()))
+                                .onErrorMap(failure)
+                                .single())
                 .onErrorComplete(NoSuchElementException.class);
     }
 

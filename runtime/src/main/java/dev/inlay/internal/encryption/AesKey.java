@@ -23,7 +23,6 @@ public final class AesKey {
     static final int NONCE_BYTES = 12;
     static final int TAG_BYTES = 16;
 
-
     private static final String HMAC = "HmacSHA256";
     private static final SecureRandom RANDOM = new SecureRandom();
 

@@ -71,15 +71,22 @@ final class JobControlEndpoints implements HttpBlock {
                         "GET",
                         ONE + "/failed-runs",
                         call -> runs(jobs().failedRuns(name(call), limit(call)))),
-                route("PauseJob", "POST", ONE + "/pause", call -> jobs().pause(name(call))
-                        .thenReturn(Responses.NO_CONTENT)),
-                route("ResumeJob", "POST", ONE + "/resume", call -> jobs().resume(name(call))
-                        .thenReturn(Responses.NO_CONTENT)),
+                route(
+                        "PauseJob",
+                        "POST",
+                        ONE + "/pause",
+                        call -> jobs().pause(name(call)).thenReturn(Responses.NO_CONTENT)),
+                route(
+                        "ResumeJob",
+                        "POST",
+                        ONE + "/resume",
+                        call -> jobs().resume(name(call)).thenReturn(Responses.NO_CONTENT)),
                 route("RunJob", "POST", ONE + "/run", call -> found(jobs().runNow(name(call)))),
                 route("CancelJob", "POST", ONE + "/cancel", call -> found(jobs().cancel(name(call)))));
     }
 
-    private static Route route(String name, String verb, String pattern, Function<ApiCall, Mono<InvokeResponse>> answer) {
+    private static Route route(
+            String name, String verb, String pattern, Function<ApiCall, Mono<InvokeResponse>> answer) {
         return Route.of(name, verb, pattern, call -> {
             call.request().body().release();
             return answer.apply(call);
@@ -131,15 +138,14 @@ final class JobControlEndpoints implements HttpBlock {
     }
 
     private Mono<InvokeResponse> search(ApiCall call) {
-        JobSearch.Kind kind =
-                switch (text(call, "kind")) {
-                    case "" -> JobSearch.Kind.ALL;
-                    case "named" -> JobSearch.Kind.NAMED;
-                    case "recurring" -> JobSearch.Kind.RECURRING;
-                    default ->
-                        throw InlayException.of(
-                                CommonError.BAD_REQUEST, "kind is unknown (expected: named, recurring or none)");
-                };
+        JobSearch.Kind kind = switch (text(call, "kind")) {
+            case "" -> JobSearch.Kind.ALL;
+            case "named" -> JobSearch.Kind.NAMED;
+            case "recurring" -> JobSearch.Kind.RECURRING;
+            default ->
+                throw InlayException.of(
+                        CommonError.BAD_REQUEST, "kind is unknown (expected: named, recurring or none)");
+        };
         return inspection()
                 .search(new JobSearch(
                         kind, text(call, "prefix"), text(call, "pageToken"), limit(call, JobSearch.MAX_LIMIT)))

@@ -11,7 +11,8 @@ public final class Responses {
     public static final String CONTENT_TYPE = "Content-Type";
     static final String JSON = "application/json";
 
-    public static final InvokeResponse NO_CONTENT = new InvokeResponse(204, MessageHeaders.empty(), MessageBody.empty());
+    public static final InvokeResponse NO_CONTENT =
+            new InvokeResponse(204, MessageHeaders.empty(), MessageBody.empty());
     static final InvokeResponse NOT_FOUND = text(404, "404 page not found\n");
 
     private static final MessageHeaders JSON_HEADERS = MessageHeaders.of(CONTENT_TYPE, JSON);

@@ -90,15 +90,14 @@ final class WorkflowAdminCalls {
     /** Has the codes of Dapr's routes, but not their status 500 for a request that the client must change. */
     private static InlayException refused(String route, Throwable error) {
         Refusal refusal = Objects.requireNonNull(Refusal.of(error));
-        int status =
-                switch (refusal) {
-                    case NOT_FOUND -> 404;
-                    case EXISTS, NOT_COMPLETED, ENDED, STALLED -> 409;
-                    case INVALID -> 400;
-                    case DENIED -> 403;
-                    case INBOX_FULL -> 429;
-                    case RETRY -> 503;
-                };
+        int status = switch (refusal) {
+            case NOT_FOUND -> 404;
+            case EXISTS, NOT_COMPLETED, ENDED, STALLED -> 409;
+            case INVALID -> 400;
+            case DENIED -> 403;
+            case INBOX_FULL -> 429;
+            case RETRY -> 503;
+        };
         // What a rerun does not find can be an event.
         boolean isUnknown = refusal == Refusal.NOT_FOUND && !route.equals(WorkflowAdminEndpoints.RERUN);
         return new Refused(isUnknown ? WorkflowError.INSTANCE_NOT_FOUND : codeOf(route), status, error);

@@ -50,13 +50,12 @@ final class LockKeys {
                         failure, "input key/keyPrefix '" + part + "' can't contain '" + SEPARATOR + "'");
             }
         }
-        String prefix =
-                switch (strategy) {
-                    case "appid" -> store.app().appId();
-                    case "name" -> store.name();
-                    case "none" -> "";
-                    default -> strategy;
-                };
+        String prefix = switch (strategy) {
+            case "appid" -> store.app().appId();
+            case "name" -> store.name();
+            case "none" -> "";
+            default -> strategy;
+        };
         return "lock" + SEPARATOR + (prefix.isEmpty() ? "" : prefix + SEPARATOR) + resource;
     }
 }

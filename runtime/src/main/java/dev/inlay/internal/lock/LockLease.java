@@ -124,11 +124,11 @@ final class LockLease implements HeldLock {
     }
 
     private void watchDeadline() {
-        expiry.update(
-                Mono.defer(() -> Mono.delay(Duration.ofNanos(Math.max(0, remainingNanos())), time.detachedScheduler()))
-                        .repeat(this::isHeld)
-                        .doOnComplete(this::expire)
-                        .subscribe());
+        expiry.update(Mono.defer(
+                        () -> Mono.delay(Duration.ofNanos(Math.max(0, remainingNanos())), time.detachedScheduler()))
+                .repeat(this::isHeld)
+                .doOnComplete(this::expire)
+                .subscribe());
     }
 
     private void expire() {

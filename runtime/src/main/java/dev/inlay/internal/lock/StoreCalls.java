@@ -41,8 +41,12 @@ final class StoreCalls implements RawLockClient {
             return Mono.error(() -> InlayException.of(LockError.EXPIRY_NOT_POSITIVE, store));
         }
         Duration expiry = Duration.ofSeconds(expiryInSeconds);
-        return call(Operation.TRY_LOCK, store, resource, owner, (locks, key) -> locks.tryLock(key, owner, expiry)
-                .hasElement());
+        return call(
+                Operation.TRY_LOCK,
+                store,
+                resource,
+                owner,
+                (locks, key) -> locks.tryLock(key, owner, expiry).hasElement());
     }
 
     @Override

@@ -61,9 +61,10 @@ public final class ResponseEnvelope {
 
     private static Status.Builder status(GrpcOutcome grpc) {
         Status.Builder status = Status.newBuilder().setCode(grpc.code()).setMessage(grpc.message());
-        grpc.details().forEach(detail -> status.addDetailsBuilder()
-                .setTypeUrl(detail.type())
-                .setValue(UnsafeByteOperations.unsafeWrap(detail.value())));
+        grpc.details()
+                .forEach(detail -> status.addDetailsBuilder()
+                        .setTypeUrl(detail.type())
+                        .setValue(UnsafeByteOperations.unsafeWrap(detail.value())));
         return status;
     }
 

@@ -97,18 +97,20 @@ public final class HostTables {
     /** The hosts of all types, except for this instance. */
     Set<PeerAddress> otherHosts() {
         Set<PeerAddress> others = new HashSet<>();
-        types.values().forEach(hosts -> hosts.hosts().values().stream()
-                .filter(host -> !host.isLocal())
-                .forEach(host -> others.add(host.address())));
+        types.values()
+                .forEach(hosts -> hosts.hosts().values().stream()
+                        .filter(host -> !host.isLocal())
+                        .forEach(host -> others.add(host.address())));
         return others;
     }
 
     /** The types of each host. */
     Map<ActorLocation, Set<String>> members() {
         Map<ActorLocation, Set<String>> members = new HashMap<>();
-        types.forEach((type, hosts) -> hosts.hosts().values().forEach(host -> members.computeIfAbsent(
-                        host, first -> new HashSet<>())
-                .add(QualifiedTypes.plain(type))));
+        types.forEach((type, hosts) -> hosts.hosts()
+                .values()
+                .forEach(host ->
+                        members.computeIfAbsent(host, first -> new HashSet<>()).add(QualifiedTypes.plain(type))));
         return members;
     }
 

@@ -12,7 +12,8 @@ import org.jspecify.annotations.Nullable;
  * @param isSettled whether no actor is moving
  * @param isCurrent false if there is no connection to placement; then no actor has a location
  */
-public record PlacementView(HostTables tables, BiPredicate<String, String> isHeld, boolean isSettled, boolean isCurrent) {
+public record PlacementView(
+        HostTables tables, BiPredicate<String, String> isHeld, boolean isSettled, boolean isCurrent) {
 
     public static final PlacementView UNKNOWN = new PlacementView(HostTables.EMPTY, (type, id) -> true, false, false);
 

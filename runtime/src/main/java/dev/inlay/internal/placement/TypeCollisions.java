@@ -34,8 +34,9 @@ public final class TypeCollisions {
      */
     public synchronized List<Collision> newIn(Stream<Map.Entry<String, Collection<String>>> hosts) {
         Map<String, Set<String>> appIds = new TreeMap<>();
-        hosts.forEach(host -> host.getValue().forEach(type -> appIds.computeIfAbsent(type, first -> new TreeSet<>())
-                .add(host.getKey())));
+        hosts.forEach(host -> host.getValue()
+                .forEach(type ->
+                        appIds.computeIfAbsent(type, first -> new TreeSet<>()).add(host.getKey())));
         List<Collision> all = appIds.entrySet().stream()
                 .filter(type -> type.getValue().size() > 1)
                 .map(type -> new Collision(type.getKey(), List.copyOf(type.getValue())))

@@ -1,10 +1,10 @@
 package dev.inlay.internal.pubsub;
 
-import dev.inlay.internal.support.EventMetadata;
 import dev.inlay.codec.CodecException;
 import dev.inlay.internal.deadletter.DeadLetterMetadata;
 import dev.inlay.internal.event.BinaryMode;
 import dev.inlay.internal.json.JsonText;
+import dev.inlay.internal.support.EventMetadata;
 import dev.inlay.pubsub.BrokerMessage;
 import java.util.HashMap;
 import java.util.List;

@@ -99,8 +99,9 @@ public final class ConfiguredPolicies implements ResiliencyPolicies {
         this.time = time;
         this.appDefaults = DefaultPolicyNames.forApps().among(manifest);
         this.apps = new LruCache<>(MAX_APPS + manifest.apps().size(), this::evict);
-        this.actors = new LruCache<>(MAX_APPS + manifest.actors().size(), (type, policies) -> policies.breakers()
-                .clear());
+        this.actors = new LruCache<>(
+                MAX_APPS + manifest.actors().size(),
+                (type, policies) -> policies.breakers().clear());
     }
 
     /**

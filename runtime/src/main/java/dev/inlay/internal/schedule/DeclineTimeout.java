@@ -49,7 +49,8 @@ public final class DeclineTimeout {
     }
 
     static boolean waitsForCode(TriggerOutcome outcome) {
-        return outcome.kind() == TriggerOutcome.Kind.DECLINED && outcome.reason().contains(WAITS_FOR_CODE);
+        return outcome.kind() == TriggerOutcome.Kind.DECLINED
+                && outcome.reason().contains(WAITS_FOR_CODE);
     }
 
     private void forgetBefore(Instant limit) {

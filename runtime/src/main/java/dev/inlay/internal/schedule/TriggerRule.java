@@ -67,7 +67,8 @@ public final class TriggerRule {
         if (!outcome.isAttempt()) {
             Duration late =
                     Duration.ofSeconds(now.getEpochSecond() - progress.due().getEpochSecond());
-            Duration max = outcome.kind() == TriggerOutcome.Kind.DECLINED ? MAX_REDELIVERY_AFTER_DECLINE : MAX_REDELIVERY;
+            Duration max =
+                    outcome.kind() == TriggerOutcome.Kind.DECLINED ? MAX_REDELIVERY_AFTER_DECLINE : MAX_REDELIVERY;
             Duration delay = within(late.dividedBy(4), MIN_REDELIVERY, max);
             return new Step(new NextAttempt(progress, now.plus(delay)), false, null);
         }

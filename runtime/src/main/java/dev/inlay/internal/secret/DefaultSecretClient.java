@@ -54,9 +54,13 @@ final class DefaultSecretClient implements SecretClient {
                     if (!scopes.allows(store, name)) {
                         throw InlayException.of(SecretError.DENIED, name, store);
                     }
-                    return stores.call(store, "get", failure, ready -> ready.attempt(
-                                            () -> ready.component().get(name, metadata))
-                                    .onErrorMap(failure))
+                    return stores.call(
+                                    store,
+                                    "get",
+                                    failure,
+                                    ready -> ready.attempt(
+                                                    () -> ready.component().get(name, metadata))
+                                            .onErrorMap(failure))
                             .switchIfEmpty(Mono.error(() ->
                                     new InlayException(SecretError.GET, text.apply("secret " + name + " not found"))));
                 })
@@ -67,9 +71,12 @@ final class DefaultSecretClient implements SecretClient {
     @Override
     public Mono<Map<String, Map<String, String>>> getAll(String store, Map<String, String> metadata) {
         UnaryOperator<Throwable> failure = error -> failed(reason -> SecretError.GET_ALL.text(store, reason), error);
-        return stores.call(store, "bulk_get", failure, ready -> ready.attempt(
-                                () -> ready.component().getAll(metadata))
-                        .onErrorMap(failure))
+        return stores.call(
+                        store,
+                        "bulk_get",
+                        failure,
+                        ready -> ready.attempt(() -> ready.component().getAll(metadata))
+                                .onErrorMap(failure))
                 .defaultIfEmpty(Map.of())
                 .map(secrets -> allowed(store, secrets))
                 .onErrorMap(

@@ -121,7 +121,8 @@ final class StoreClient implements RawStateClient {
             @Nullable StateOutboxSettings outbox) {
 
         static StoreSettings of(ComponentContext component) {
-            return new StoreSettings(KeyPrefix.of(component), ValueCipher.of(component), StateOutboxSettings.of(component));
+            return new StoreSettings(
+                    KeyPrefix.of(component), ValueCipher.of(component), StateOutboxSettings.of(component));
         }
     }
 
@@ -266,7 +267,8 @@ final class StoreClient implements RawStateClient {
             }
             List<StoreOperation> full =
                     StoreRequests.withPrefix(StoreRequests.withDefaults(operations, metadata), prefix);
-            StateOutboxSettings publishes = settings.of(stores.find(name).context()).outbox();
+            StateOutboxSettings publishes =
+                    settings.of(stores.find(name).context()).outbox();
             return outbox == null || publishes == null
                     ? transaction(store, full)
                     : withEvents(store, full, outbox, publishes);

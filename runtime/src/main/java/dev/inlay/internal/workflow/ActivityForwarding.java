@@ -58,8 +58,9 @@ final class ActivityForwarding implements Worker {
 
     @Override
     public Mono<ActivityResponse> run(ActivityInvocation activity) {
-        return worker.run(activity).onErrorResume(CannotRunException.class, reason -> forward(activity)
-                .switchIfEmpty(Mono.error(reason)));
+        return worker.run(activity)
+                .onErrorResume(
+                        CannotRunException.class, reason -> forward(activity).switchIfEmpty(Mono.error(reason)));
     }
 
     /** Empty if no instance has answered with a response. */
@@ -108,8 +109,8 @@ final class ActivityForwarding implements Worker {
             if (isDraining || !workers.embedsActivity(task.getTaskScheduled().getName())) {
                 return Mono.empty();
             }
-            ActivityInvocation activity =
-                    new ActivityInvocation(attempt.getInstanceId(), attempt.getGeneration(), attempt.getExecutionId(), task);
+            ActivityInvocation activity = new ActivityInvocation(
+                    attempt.getInstanceId(), attempt.getGeneration(), attempt.getExecutionId(), task);
             // An attempt that ends its process would otherwise be offered to one instance after the other.
             return workers.beforeRepeating(activity)
                     .then(Mono.defer(() -> worker.run(activity)))

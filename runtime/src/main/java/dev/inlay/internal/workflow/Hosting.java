@@ -84,8 +84,11 @@ final class Hosting {
     }
 
     private <T> Mono<T> hosted(Mono<T> call) {
-        return Mono.using(() -> countCalls(1), calls -> call, calls -> time.detachedScheduler()
-                .schedule(() -> countCalls(-1), LINGER.toNanos(), TimeUnit.NANOSECONDS));
+        return Mono.using(
+                () -> countCalls(1),
+                calls -> call,
+                calls -> time.detachedScheduler()
+                        .schedule(() -> countCalls(-1), LINGER.toNanos(), TimeUnit.NANOSECONDS));
     }
 
     private synchronized boolean isHostingForCalls() {

@@ -113,10 +113,11 @@ final class InstanceStore {
             }
             BackendWorkflowStateMetadata counts =
                     StateLayout.metadata(id, before.get().bytes());
-            return source.apply(StateLayout.keys(counts)).flatMap(values -> metadata(source)
-                    .filter(after -> isEqual(after.orElse(null), before.get()) || onlyGrew(id, counts, after))
-                    .doOnNext(after -> onMetadata.accept(before.get()))
-                    .map(after -> StateLayout.decode(id, counts, values, history)));
+            return source.apply(StateLayout.keys(counts))
+                    .flatMap(values -> metadata(source)
+                            .filter(after -> isEqual(after.orElse(null), before.get()) || onlyGrew(id, counts, after))
+                            .doOnNext(after -> onMetadata.accept(before.get()))
+                            .map(after -> StateLayout.decode(id, counts, values, history)));
         });
         return attempt.repeatWhenEmpty(repeats -> repeats.take(MAX_READS))
                 .switchIfEmpty(Mono.error(Refusal.RETRY::exception));

@@ -247,8 +247,9 @@ final class LocalActivities {
             // The others have a reminder, which their workflow can see.
             all.executions.keySet().stream()
                     .filter(key -> !key.executionId().isEmpty())
-                    .forEach(key -> byRun.computeIfAbsent(key.executionId(), id -> ActivityReport.newBuilder()
-                                    .setExecutionId(id))
+                    .forEach(key -> byRun.computeIfAbsent(
+                                    key.executionId(),
+                                    id -> ActivityReport.newBuilder().setExecutionId(id))
                             .addTaskIds(key.taskId()));
         }
         return Flux.fromIterable(byRun.values())

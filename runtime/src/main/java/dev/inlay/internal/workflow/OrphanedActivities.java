@@ -32,8 +32,8 @@ final class OrphanedActivities {
     void add(ActivityInvocation activity, String token) {
         HistoryEvent.Builder task = activity.task().toBuilder();
         task.getTaskScheduledBuilder().clearInput();
-        ActivityInvocation small =
-                new ActivityInvocation(activity.instanceId(), activity.generation(), activity.executionId(), task.build());
+        ActivityInvocation small = new ActivityInvocation(
+                activity.instanceId(), activity.generation(), activity.executionId(), task.build());
         Key key = new Key(activity.instanceId(), task.getEventId());
         orphans.remove(key);
         orphans.put(key, new Orphan(small, token));

@@ -41,8 +41,8 @@ final class PermitHost implements ActorHosts.Streaming {
 
     private final RuntimeActors actors;
     private final TimeSource time;
-    private final Serial serial = new Serial(error ->
-            LoggerFactory.getLogger(PermitHost.class).error("Failed to grant a permit for workflows", error));
+    private final Serial serial = new Serial(
+            error -> LoggerFactory.getLogger(PermitHost.class).error("Failed to grant a permit for workflows", error));
 
     /** Those that have a stream. Only in tasks of the serial. */
     private final Map<ActorKey, Semaphore> semaphores = new HashMap<>();

@@ -34,7 +34,8 @@ record QueuedRetries(Queues queues, TimeSource time) {
         if (route == null) {
             return commit;
         }
-        WorkflowGeneration run = Objects.requireNonNull(new StoredInstance(failed.instanceId(), plan.commit(time.now())).run());
+        WorkflowGeneration run =
+                Objects.requireNonNull(new StoredInstance(failed.instanceId(), plan.commit(time.now())).run());
         // A run without a ticket starts over, or has never been in a queue.
         if (run.start().getInlayNotes().getTicket().isEmpty()) {
             return commit;

@@ -82,16 +82,20 @@ final class QueuedStarts {
         if (start == null) {
             return delivery;
         }
-        Mono<Void> attempt = reserve(List.of(start)).onErrorResume(error -> workflows
-                .read(start.ticket().getInstanceId())
-                .flatMap(stored ->
-                        QueueProgress.of(start.ticket(), stored).mayStillEnter() ? Mono.error(error) : Mono.empty()));
+        Mono<Void> attempt = reserve(List.of(start))
+                .onErrorResume(error -> workflows
+                        .read(start.ticket().getInstanceId())
+                        .flatMap(stored ->
+                                QueueProgress.of(start.ticket(), stored).mayStillEnter()
+                                        ? Mono.error(error)
+                                        : Mono.empty()));
         Mono<Void> reservation = bestEffort(queues.retried(attempt));
         // A conditional start must look for an open run before it has begun one.
         return cancelIfUnused(start, start.isConditional() ? reservation.then(delivery) : both(reservation, delivery))
-                .onErrorResume(error -> Refusal.of(error) == Refusal.EXISTS, exists -> bestEffort(
-                                awaitEntry(start.ticket().getInstanceId()))
-                        .then(Mono.error(exists)));
+                .onErrorResume(
+                        error -> Refusal.of(error) == Refusal.EXISTS,
+                        exists -> bestEffort(awaitEntry(start.ticket().getInstanceId()))
+                                .then(Mono.error(exists)));
     }
 
     /** A refusal waits for the reservation, which it must cancel. */
@@ -154,7 +158,8 @@ final class QueuedStarts {
         if (!first.hasExecutionStarted() || started.hasScheduledStartTimestamp()) {
             return null;
         }
-        WorkflowGeneration run = new WorkflowGeneration(started.getWorkflowInstance().getInstanceId(), 0, started);
+        WorkflowGeneration run =
+                new WorkflowGeneration(started.getWorkflowInstance().getInstanceId(), 0, started);
         QueueRoute route = queues.routeOf(run);
         return route == null
                 ? null
@@ -212,8 +217,8 @@ final class QueuedStarts {
     private Mono<Void> cancelIfUnused(Start start, Mono<Void> delivery) {
         Mono<Void> cancellation = Mono.defer(() -> queues.cancelReservations(start.route(), start.ticket(), 0));
         return Queues.cancelIfRefused(delivery, cancellation)
-                .then(Mono.defer(
-                        () -> start.isConditional() && start.isReserved().get()
+                .then(Mono.defer(() ->
+                        start.isConditional() && start.isReserved().get()
                                 ? statusOf(start)
                                         .filter(run -> !run.getCreatedAt().equals(start.createdAt()))
                                         .flatMap(other -> cancellation)

@@ -43,7 +43,11 @@ public final class Queues {
     private final Messenger messenger;
     private final TimeSource time;
 
-    Queues(Function<WorkflowGeneration, @Nullable QueueRoute> routes, ActorTypes types, Messenger messenger, TimeSource time) {
+    Queues(
+            Function<WorkflowGeneration, @Nullable QueueRoute> routes,
+            ActorTypes types,
+            Messenger messenger,
+            TimeSource time) {
         this.routes = routes;
         this.types = types;
         this.messenger = messenger;

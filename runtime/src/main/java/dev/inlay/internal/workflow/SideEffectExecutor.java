@@ -62,13 +62,12 @@ final class SideEffectExecutor {
 
     /** When a workflow with this end is purged; empty if it is kept for good. */
     Optional<Instant> expiry(HistoryEvent end) {
-        String field =
-                switch (end.getExecutionCompleted().getWorkflowStatus()) {
-                    case ORCHESTRATION_STATUS_COMPLETED -> "completed";
-                    case ORCHESTRATION_STATUS_FAILED -> "failed";
-                    case ORCHESTRATION_STATUS_TERMINATED -> "terminated";
-                    default -> WorkflowSettings.ANY_END;
-                };
+        String field = switch (end.getExecutionCompleted().getWorkflowStatus()) {
+            case ORCHESTRATION_STATUS_COMPLETED -> "completed";
+            case ORCHESTRATION_STATUS_FAILED -> "failed";
+            case ORCHESTRATION_STATUS_TERMINATED -> "terminated";
+            default -> WorkflowSettings.ANY_END;
+        };
         Duration kept =
                 settings.retention().getOrDefault(field, settings.retention().get(WorkflowSettings.ANY_END));
         return Optional.ofNullable(kept).map(Events.instant(end.getTimestamp())::plus);

@@ -76,8 +76,8 @@ final class SideEffectRetries {
         Loop loop = new Loop();
         loops.put(command.id(), loop);
         BooleanSupplier isWanted = () -> time.now().isBefore(loop.deadline);
-        Mono<Void> attempt = Mono.defer(
-                        () -> executor.perform(sideEffect, call -> calls.run(0, watched(sideEffect, call))))
+        Mono<Void> attempt = Mono.defer(() ->
+                        executor.perform(sideEffect, call -> calls.run(0, watched(sideEffect, call))))
                 .map(result -> new Request.Event(new Arrival(result, run.generation(), run.executionId())))
                 .flatMap(workflow);
         Mono<Void> work = command.isRecovered()

@@ -55,9 +55,10 @@ final class Workers implements Worker {
     @Override
     public Mono<WorkflowResponse> run(WorkflowTask workflowTask) {
         String name = workflowTask.run().name();
-        Mono<WorkflowResponse> step = endingCount(() -> keyOf(workflowTask), () -> choose(
-                        own -> own.hasWorkflow(name), "@Workflow class with the name '" + name + "'")
-                .run(workflowTask));
+        Mono<WorkflowResponse> step = endingCount(
+                () -> keyOf(workflowTask),
+                () -> choose(own -> own.hasWorkflow(name), "@Workflow class with the name '" + name + "'")
+                        .run(workflowTask));
         CrashGuard guard = stepGuard;
         // A step that crashes before its events are in the inbox leaves no sign that the next one repeats it.
         return guard == null || !embedsWorkflow(name)
@@ -69,9 +70,10 @@ final class Workers implements Worker {
     @Override
     public Mono<ActivityResponse> run(ActivityInvocation activity) {
         String name = activity.task().getTaskScheduled().getName();
-        return endingCount(() -> keyOf(activity), () -> choose(
-                        own -> own.hasActivity(name), "@Activities bean with the activity '" + name + "'")
-                .run(activity));
+        return endingCount(
+                () -> keyOf(activity),
+                () -> choose(own -> own.hasActivity(name), "@Activities bean with the activity '" + name + "'")
+                        .run(activity));
     }
 
     /** What only another instance or a worker that is away knows, as during a rolling deployment, waits instead of failing. */

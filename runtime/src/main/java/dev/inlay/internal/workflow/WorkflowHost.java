@@ -158,9 +158,11 @@ final class WorkflowHost implements ActorHosts.Streaming {
     }
 
     private Mono<Integer> purgeTree(String id, WorkflowActor actor, boolean force, PurgingParent parent) {
-        return client.get().descendants().purge(id, force, parent).flatMap(count -> actor.receive(
-                        new Request.Purge(force, true, false, parent))
-                .thenReturn(count + 1));
+        return client.get()
+                .descendants()
+                .purge(id, force, parent)
+                .flatMap(count -> actor.receive(new Request.Purge(force, true, false, parent))
+                        .thenReturn(count + 1));
     }
 
     private static Mono<InvokeResponse> send(WorkflowActor actor, Request request) {

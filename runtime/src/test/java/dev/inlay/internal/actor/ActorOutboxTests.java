@@ -1,6 +1,5 @@
 package dev.inlay.internal.actor;
 
-import dev.inlay.internal.boot.ManagedRuntime;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
@@ -26,6 +25,7 @@ import dev.inlay.internal.actor.typed.ActorClass;
 import dev.inlay.internal.actor.typed.ActorClients;
 import dev.inlay.internal.actor.typed.ActorDependencies;
 import dev.inlay.internal.app.AppHealth;
+import dev.inlay.internal.boot.ManagedRuntime;
 import dev.inlay.internal.boot.RuntimeBuilder;
 import dev.inlay.internal.peer.ServiceAddresses;
 import dev.inlay.internal.schedule.JobData;

@@ -1,6 +1,5 @@
 package dev.inlay.internal.actor;
 
-import dev.inlay.internal.boot.ManagedRuntime;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 import static org.awaitility.Awaitility.await;
@@ -11,6 +10,7 @@ import dev.inlay.component.ComponentStatus;
 import dev.inlay.component.InvalidManifestException;
 import dev.inlay.error.InlayException;
 import dev.inlay.internal.app.AppHealth;
+import dev.inlay.internal.boot.ManagedRuntime;
 import dev.inlay.internal.boot.RuntimeBuilder;
 import dev.inlay.internal.component.reload.ReloadListener;
 import dev.inlay.internal.component.reload.ResourceChange;

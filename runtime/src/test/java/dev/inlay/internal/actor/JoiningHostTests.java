@@ -243,11 +243,13 @@ class JoiningHostTests implements OutgoingActorCalls {
     void aCycleFailsInsteadOfWaitingForTheMove() {
         Move move = joinDuringSlowCall(ActorType.of("Cart"));
 
-        assertThat(List.of(old, joiner)).allSatisfy(host -> assertThat(host.call(move.busy, "back", slowTurn))
-                .failsWithin(Duration.ZERO)
-                .withThrowableThat()
-                .havingCause()
-                .isInstanceOfSatisfying(
-                        InlayException.class, error -> assertThat(error.code()).isEqualTo(ActorError.CALL_CYCLE)));
+        assertThat(List.of(old, joiner))
+                .allSatisfy(host -> assertThat(host.call(move.busy, "back", slowTurn))
+                        .failsWithin(Duration.ZERO)
+                        .withThrowableThat()
+                        .havingCause()
+                        .isInstanceOfSatisfying(
+                                InlayException.class,
+                                error -> assertThat(error.code()).isEqualTo(ActorError.CALL_CYCLE)));
     }
 }

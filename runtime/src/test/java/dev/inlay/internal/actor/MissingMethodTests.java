@@ -1,11 +1,11 @@
 package dev.inlay.internal.actor;
 
-import dev.inlay.internal.peer.TestPeerErrors;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.inlay.actor.ActorKey;
 import dev.inlay.internal.peer.ActorReminder;
 import dev.inlay.internal.peer.OutgoingActorCalls;
+import dev.inlay.internal.peer.TestPeerErrors;
 import dev.inlay.internal.resiliency.ResiliencyPolicies;
 import dev.inlay.internal.telemetry.ActorListener;
 import dev.inlay.internal.telemetry.Telemetry;

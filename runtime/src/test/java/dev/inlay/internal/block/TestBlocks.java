@@ -37,8 +37,7 @@ public final class TestBlocks {
     }
 
     /** The same with another time. */
-    public static BlockContext context(
-            AppIdentity app, ComponentLookup components, Object remote, TimeSource time) {
+    public static BlockContext context(AppIdentity app, ComponentLookup components, Object remote, TimeSource time) {
         return new BlockContext(
                 app,
                 components,

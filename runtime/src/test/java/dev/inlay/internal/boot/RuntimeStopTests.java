@@ -18,9 +18,8 @@ class RuntimeStopTests {
 
     @Test
     void stopsImmediatelyWithoutActiveCalls() {
-        ManagedRuntime runtime = new RuntimeBuilder(
-                        RuntimeOptions.of("stopping").withHostAddress("127.0.0.1"))
-                .build();
+        ManagedRuntime runtime =
+                new RuntimeBuilder(RuntimeOptions.of("stopping").withHostAddress("127.0.0.1")).build();
         runtime.start()
                 .then(runtime.serve(request -> Mono.<InvokeResponse>never()))
                 .block(Duration.ofSeconds(30));
@@ -32,9 +31,8 @@ class RuntimeStopTests {
     @Test
     void theApplicationCanBeCalledUntilTheRuntimeStops() {
         Duration limit = Duration.ofSeconds(30);
-        ManagedRuntime runtime = new RuntimeBuilder(
-                        RuntimeOptions.of("draining").withHostAddress("127.0.0.1"))
-                .build();
+        ManagedRuntime runtime =
+                new RuntimeBuilder(RuntimeOptions.of("draining").withHostAddress("127.0.0.1")).build();
         runtime.start()
                 .then(runtime.serve(
                         request -> Mono.just(new InvokeResponse(204, MessageHeaders.empty(), MessageBody.empty()))))

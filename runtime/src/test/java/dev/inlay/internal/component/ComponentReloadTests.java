@@ -137,9 +137,10 @@ class ComponentReloadTests {
         start(part("a", "silent").withInitTimeout(Duration.ofMillis(50)).withIgnoreErrors(true));
 
         assertThat(registry().statuses().get(0).problem()).contains("no answer").doesNotContain("Interrupted");
-        Awaitility.await().atMost(LIMIT).untilAsserted(() -> assertThat(
-                        registry().statuses().get(0).problem())
-                .isEqualTo("no answer within 50ms"));
+        Awaitility.await()
+                .atMost(LIMIT)
+                .untilAsserted(
+                        () -> assertThat(registry().statuses().get(0).problem()).isEqualTo("no answer within 50ms"));
     }
 
     @Test
@@ -188,9 +189,11 @@ class ComponentReloadTests {
         reload(part("ignored", "fail").withIgnoreErrors(true), part("told", "fail"));
 
         Awaitility.await().atMost(LIMIT).until(() -> !failures.isEmpty());
-        assertThat(failures).singleElement().satisfies(failure -> assertThat(failure)
-                .isInstanceOf(ComponentInitException.class)
-                .hasMessageContaining("told (parts.test/v1)"));
+        assertThat(failures)
+                .singleElement()
+                .satisfies(failure -> assertThat(failure)
+                        .isInstanceOf(ComponentInitException.class)
+                        .hasMessageContaining("told (parts.test/v1)"));
     }
 
     @Test

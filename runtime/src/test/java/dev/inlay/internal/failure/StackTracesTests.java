@@ -85,8 +85,10 @@ class StackTracesTests {
 
         assertThat(StackTraces.of(failure, ROOM).getBytes(UTF_8)).hasSizeLessThanOrEqualTo(ROOM);
         assertThat(ofActivity.getBytes(UTF_8)).hasSizeLessThanOrEqualTo(3000);
-        assertThat(Stream.of(StackTraces.of(failure, ROOM), ofActivity)).allSatisfy(text -> assertThat(text)
-                .contains("Caused by: java.io.IOException: the root", "com.shop.Root.m", "com.shop.Wrapper19.m"));
+        assertThat(Stream.of(StackTraces.of(failure, ROOM), ofActivity))
+                .allSatisfy(text -> assertThat(text)
+                        .contains(
+                                "Caused by: java.io.IOException: the root", "com.shop.Root.m", "com.shop.Wrapper19.m"));
     }
 
     @Test

@@ -101,6 +101,8 @@ class PemTests {
                 """;
 
         assertThat(Pem.privateKey(pem, "open-sesame").getAlgorithm()).isEqualTo("EC");
-        assertThatIllegalArgumentException().isThrownBy(() -> Pem.privateKey(pem, "")).withMessageContaining("password");
+        assertThatIllegalArgumentException()
+                .isThrownBy(() -> Pem.privateKey(pem, ""))
+                .withMessageContaining("password");
     }
 }

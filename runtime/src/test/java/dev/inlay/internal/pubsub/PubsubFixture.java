@@ -1,6 +1,5 @@
 package dev.inlay.internal.pubsub;
 
-import dev.inlay.internal.boot.ManagedRuntime;
 import static org.awaitility.Awaitility.await;
 
 import dev.inlay.RuntimeOptions;
@@ -9,6 +8,7 @@ import dev.inlay.component.ComponentFactory;
 import dev.inlay.component.MetadataField;
 import dev.inlay.internal.app.AppChannel;
 import dev.inlay.internal.app.AppHealth;
+import dev.inlay.internal.boot.ManagedRuntime;
 import dev.inlay.internal.boot.RuntimeBuilder;
 import dev.inlay.internal.component.reload.ReloadListener;
 import dev.inlay.internal.component.reload.ResourceChange;

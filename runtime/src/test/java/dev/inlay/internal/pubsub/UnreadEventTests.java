@@ -1,6 +1,5 @@
 package dev.inlay.internal.pubsub;
 
-import dev.inlay.internal.boot.ManagedRuntime;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -8,6 +7,7 @@ import static org.awaitility.Awaitility.await;
 
 import dev.inlay.codec.JsonCodec;
 import dev.inlay.component.ComponentContext;
+import dev.inlay.internal.boot.ManagedRuntime;
 import dev.inlay.internal.contract.ApplicationVersions;
 import dev.inlay.internal.contract.Contracts;
 import dev.inlay.internal.contract.Declaration;

@@ -37,9 +37,11 @@ class TimeoutTests {
 
         fixture.advance(Duration.ofMillis(1));
 
-        assertThat(outcome.errors).singleElement().satisfies(error -> assertThat(error)
-                .isInstanceOf(OperationTimeoutException.class)
-                .hasMessage("endpoint[orders, orders:slow] did not finish within its timeout of 500ms"));
+        assertThat(outcome.errors)
+                .singleElement()
+                .satisfies(error -> assertThat(error)
+                        .isInstanceOf(OperationTimeoutException.class)
+                        .hasMessage("endpoint[orders, orders:slow] did not finish within its timeout of 500ms"));
         assertThat(cancelled).hasValue(1);
     }
 

@@ -22,7 +22,8 @@ class TriggerRuleTests {
     private final TriggerRule rule = new TriggerRule(ZoneOffset.UTC);
 
     private static JobSpec job(@Nullable String schedule, String dueTime, @Nullable FailurePolicy policy) {
-        return new JobSpec(new JobKey(JobTarget.APPLICATION, "job"), schedule, dueTime, null, null, JobData.NONE, policy);
+        return new JobSpec(
+                new JobKey(JobTarget.APPLICATION, "job"), schedule, dueTime, null, null, JobData.NONE, policy);
     }
 
     @ParameterizedTest
@@ -30,7 +31,8 @@ class TriggerRuleTests {
     void anUndeliveredTriggerKeepsItsAttemptsAndWaitsLongerTheLaterItIs(long late, long delay) {
         Progress progress = new Progress(NOW, NOW.minusSeconds(late), 7, 2);
 
-        Step step = rule.after(job(null, "0s", new FailurePolicy.Drop()), progress, TriggerOutcome.undelivered(""), NOW, NOW);
+        Step step = rule.after(
+                job(null, "0s", new FailurePolicy.Drop()), progress, TriggerOutcome.undelivered(""), NOW, NOW);
 
         assertThat(step).isEqualTo(new Step(new NextAttempt(progress, NOW.plusSeconds(delay)), false, null));
     }

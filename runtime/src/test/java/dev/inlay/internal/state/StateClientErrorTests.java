@@ -181,8 +181,8 @@ class StateClientErrorTests {
         StepVerifier.create(client.getAll(List.of("a", "missing", "b", "c", "d", "a"), INTEGER)
                         .map(StateEntry::key)
                         .sort())
-                .expectErrorSatisfies(
-                        error -> assertThat(error).isInstanceOfSatisfying(BulkStateException.class, bulk -> {
+                .expectErrorSatisfies(error -> assertThat(error)
+                        .isInstanceOfSatisfying(BulkStateException.class, bulk -> {
                             assertThat(bulk.failures()).containsOnlyKeys("c", "d");
                             assertThat(bulk.failures().get("c")).isInstanceOf(StateStoreUnavailableException.class);
                             assertThat(bulk.failures().get("d")).isInstanceOf(CodecException.class);

@@ -66,9 +66,10 @@ class StateEncryptionTests implements ComponentFactory {
         client.saveAll(Map.of("two", "text")).block(LIMIT);
         client.transaction(List.of(StateOperation.upsert("three", 3))).block(LIMIT);
         assertThat(store.values.keySet()).containsExactlyInAnyOrder("app||one", "app||two");
-        store.values.values().forEach(stored -> assertThat(
-                        new String(stored.value().bytes(), StandardCharsets.UTF_8))
-                .matches("[A-Za-z0-9+/=]{40,}\\|\\|state-key"));
+        store.values
+                .values()
+                .forEach(stored -> assertThat(new String(stored.value().bytes(), StandardCharsets.UTF_8))
+                        .matches("[A-Za-z0-9+/=]{40,}\\|\\|state-key"));
         StoreSet inTransaction = (StoreSet) ((List<?>) store.requests.get(store.requests.size() - 1)).get(0);
         assertThat(new String(inTransaction.value().bytes(), StandardCharsets.UTF_8))
                 .endsWith("||state-key");
@@ -143,9 +144,10 @@ class StateEncryptionTests implements ComponentFactory {
         StateStore encrypting = new EncryptingStateStore(store, Objects.requireNonNull(cipher), TimeSource.system());
         assertThat(encrypting.checksValues()).isFalse();
         StateValue value = StateValue.raw(new byte[1]);
-        assertThatExceptionOfType(UnsupportedOperationException.class).isThrownBy(() -> encrypting
-                .transact(List.of(new StoreSet("app||k", value)), List.of(new ExpectedValue("app||k", value)))
-                .block(LIMIT));
+        assertThatExceptionOfType(UnsupportedOperationException.class)
+                .isThrownBy(() -> encrypting
+                        .transact(List.of(new StoreSet("app||k", value)), List.of(new ExpectedValue("app||k", value)))
+                        .block(LIMIT));
         assertThat(store.requests).isEmpty();
     }
 

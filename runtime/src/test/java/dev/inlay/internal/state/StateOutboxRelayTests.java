@@ -103,7 +103,8 @@ class StateOutboxRelayTests {
 
     /** Delivers an event that was created at the start of the test. */
     private CompletableFuture<Void> deliver(String id, boolean discards) {
-        StateOutboxSettings settings = new StateOutboxSettings("statestore", "pubsub", "orders", "pubsub", "internal", discards);
+        StateOutboxSettings settings =
+                new StateOutboxSettings("statestore", "pubsub", "orders", "pubsub", "internal", discards);
         String event = "{\"id\":\"" + id + "\",\"time\":\"" + Instant.EPOCH + "\",\"data\":1}";
         return new StateOutboxRelay(settings, new OutboxMarkers(fixture, "statestore"), this::publish, time)
                 .handle(new BrokerMessage("internal", event.getBytes(StandardCharsets.UTF_8), Map.of()))

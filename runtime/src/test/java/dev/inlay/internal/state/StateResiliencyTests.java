@@ -140,8 +140,9 @@ class StateResiliencyTests {
         fixture.store.next(new IOException("reset"), new EtagMismatchException("app||refused", null, null));
         verify(fixture.client.saveAll(values))
                 .expectErrorSatisfies(error -> assertThat(error)
-                        .isInstanceOfSatisfying(BulkStateException.class, bulk -> assertThat(bulk.failures())
-                                .containsOnlyKeys("refused")))
+                        .isInstanceOfSatisfying(
+                                BulkStateException.class,
+                                bulk -> assertThat(bulk.failures()).containsOnlyKeys("refused")))
                 .verify(StateFixture.LIMIT);
         assertThat(fixture.store.requests)
                 .extracting(request -> ((StoreSet) request).key())
@@ -159,8 +160,9 @@ class StateResiliencyTests {
         values.put("b", 2);
         verify(fixture.client.saveAll(values))
                 .expectErrorSatisfies(error -> assertThat(error)
-                        .isInstanceOfSatisfying(BulkStateException.class, bulk -> assertThat(bulk.failures())
-                                .containsOnlyKeys("a", "b")))
+                        .isInstanceOfSatisfying(
+                                BulkStateException.class,
+                                bulk -> assertThat(bulk.failures()).containsOnlyKeys("a", "b")))
                 .verify(StateFixture.LIMIT);
     }
 

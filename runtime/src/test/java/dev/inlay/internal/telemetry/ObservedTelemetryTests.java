@@ -208,9 +208,12 @@ class ObservedTelemetryTests {
 
     @Test
     void observationsAreNestedAcrossThreads() {
-        Mono<InvokeResponse> call = telemetry.observeServerCall(REQUEST, "client", request -> Mono.just(request)
-                .publishOn(Schedulers.parallel())
-                .flatMap(r -> telemetry.observeComponent(STORES, "s", "set", () -> Mono.just(response(200)))));
+        Mono<InvokeResponse> call = telemetry.observeServerCall(
+                REQUEST,
+                "client",
+                request -> Mono.just(request)
+                        .publishOn(Schedulers.parallel())
+                        .flatMap(r -> telemetry.observeComponent(STORES, "s", "set", () -> Mono.just(response(200)))));
         await(call);
 
         observed()

@@ -86,16 +86,18 @@ class TracePropagationTests {
     @Test
     void callerCalleeAndStoreShareOneTrace() {
         List<InvokeRequest> received = new CopyOnWriteArrayList<>();
-        await(telemetry.observeClientCall(REQUEST, sent -> Mono.just(sent)
-                .publishOn(Schedulers.parallel())
-                .flatMap(wire -> telemetry.observeServerCall(wire, "client", request -> {
-                    received.add(request);
-                    return telemetry.observeComponent(
-                            new ComponentObservation("state", "state", "An operation."),
-                            "s",
-                            "set",
-                            () -> Mono.just(ok()));
-                }))));
+        await(telemetry.observeClientCall(
+                REQUEST,
+                sent -> Mono.just(sent)
+                        .publishOn(Schedulers.parallel())
+                        .flatMap(wire -> telemetry.observeServerCall(wire, "client", request -> {
+                            received.add(request);
+                            return telemetry.observeComponent(
+                                    new ComponentObservation("state", "state", "An operation."),
+                                    "s",
+                                    "set",
+                                    () -> Mono.just(ok()));
+                        }))));
 
         MutableSpan client = span(Span.Kind.CLIENT);
         MutableSpan server = span(brave.Span.Kind.SERVER);
@@ -115,12 +117,16 @@ class TracePropagationTests {
     @Test
     void anActorContinuesTheTraceOfItsCaller() {
         List<InvokeRequest> received = new CopyOnWriteArrayList<>();
-        await(telemetry.observeActorCall("Cart", "42", REQUEST, sent -> Mono.just(sent)
-                .publishOn(Schedulers.parallel())
-                .flatMap(wire -> telemetry.observeReceivedActorCall("Cart", "42", wire, request -> {
-                    received.add(request);
-                    return Mono.just(ok());
-                }))));
+        await(telemetry.observeActorCall(
+                "Cart",
+                "42",
+                REQUEST,
+                sent -> Mono.just(sent)
+                        .publishOn(Schedulers.parallel())
+                        .flatMap(wire -> telemetry.observeReceivedActorCall("Cart", "42", wire, request -> {
+                            received.add(request);
+                            return Mono.just(ok());
+                        }))));
 
         MutableSpan client = span(Span.Kind.CLIENT);
         MutableSpan server = span(Span.Kind.SERVER);
@@ -171,10 +177,12 @@ class TracePropagationTests {
     @Test
     void allRetriesOfACallShareOneSpan() {
         AtomicInteger attempts = new AtomicInteger();
-        await(telemetry.observeClientCall(REQUEST, request -> Mono.defer(() -> attempts.incrementAndGet() < 3
-                        ? Mono.<InvokeResponse>error(new IllegalStateException("again"))
-                        : Mono.just(ok()))
-                .retry(2)));
+        await(telemetry.observeClientCall(
+                REQUEST,
+                request -> Mono.defer(() -> attempts.incrementAndGet() < 3
+                                ? Mono.<InvokeResponse>error(new IllegalStateException("again"))
+                                : Mono.just(ok()))
+                        .retry(2)));
         assertThat(spans).hasSize(1);
     }
 

@@ -43,23 +43,33 @@ class ApplicationCodeTests {
         return Stream.of(
                 named("at once", late -> Mono.fromCallable(ApplicationCodeTests::fail)),
                 named("as a signal", late -> Mono.error(new NoClassDefFoundError("com/example/Missing"))),
-                named("on a scheduler", late -> Mono.fromCallable(ApplicationCodeTests::fail)
-                        .subscribeOn(Schedulers.boundedElastic())),
-                named("after two schedulers", late -> Mono.delay(Duration.ofMillis(1))
-                        .publishOn(Schedulers.boundedElastic())
-                        .flatMap(any -> fail())),
-                named("in a periodic task", late -> Flux.interval(Duration.ofMillis(1))
-                        .takeUntil(any -> fail())
-                        .then()),
+                named(
+                        "on a scheduler",
+                        late -> Mono.fromCallable(ApplicationCodeTests::fail).subscribeOn(Schedulers.boundedElastic())),
+                named(
+                        "after two schedulers",
+                        late -> Mono.delay(Duration.ofMillis(1))
+                                .publishOn(Schedulers.boundedElastic())
+                                .flatMap(any -> fail())),
+                named(
+                        "in a periodic task",
+                        late -> Flux.interval(Duration.ofMillis(1))
+                                .takeUntil(any -> fail())
+                                .then()),
                 named("in map on any thread", late -> late.asMono().map(any -> fail())),
-                named("after a future", late -> Mono.fromFuture(late.asMono().toFuture())
-                        .flatMap(any -> fail())),
-                named("after a store", late -> Handoff.fromIo(late.asMono(), DetachedScheduler.INSTANCE)
-                        .flatMap(any -> fail())),
-                named("after a remote actor", late -> ApplicationCode.deliver(late.asMono())
-                        .flatMap(any -> fail())),
-                named("after other guarded code", late -> ApplicationCode.run(late.asMono())
-                        .flatMap(any -> fail())));
+                named(
+                        "after a future",
+                        late -> Mono.fromFuture(late.asMono().toFuture()).flatMap(any -> fail())),
+                named(
+                        "after a store",
+                        late -> Handoff.fromIo(late.asMono(), DetachedScheduler.INSTANCE)
+                                .flatMap(any -> fail())),
+                named(
+                        "after a remote actor",
+                        late -> ApplicationCode.deliver(late.asMono()).flatMap(any -> fail())),
+                named(
+                        "after other guarded code",
+                        late -> ApplicationCode.run(late.asMono()).flatMap(any -> fail())));
     }
 
     @ParameterizedTest

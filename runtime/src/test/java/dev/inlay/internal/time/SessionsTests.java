@@ -53,8 +53,9 @@ class SessionsTests {
         open(Mono.delay(Duration.ofSeconds(20), clock).then());
         clock.advanceTimeBy(Duration.ofMinutes(5));
 
-        assertThat(pauses()).hasSizeGreaterThan(10).allSatisfy(pause -> assertThat(pause)
-                .isBetween(20_500L, 21_000L));
+        assertThat(pauses())
+                .hasSizeGreaterThan(10)
+                .allSatisfy(pause -> assertThat(pause).isBetween(20_500L, 21_000L));
     }
 
     @Test

@@ -121,7 +121,9 @@ class CompactHistoryTests {
     @Test
     void aReaderOfDaprsLayoutRefusesAChunk() {
         apply(StateLayout.writes(
-                        new StoredInstance("w"), commit(1, List.of(task(1, "a"), task(2, "b"))), new HistoryLayout(true))
+                        new StoredInstance("w"),
+                        commit(1, List.of(task(1, "a"), task(2, "b"))),
+                        new HistoryLayout(true))
                 .all());
 
         assertThatThrownBy(() -> HistoryEvent.parseFrom(

@@ -133,10 +133,11 @@ final class CompiledCode extends ClassLoader {
 
     List<ActivityBean> beans(List<String> effects, Mono<?> minute) {
         List<ActivityBean> beans = new ArrayList<>();
-        classes().forEach(type -> Stream.of(type.getInterfaces())
-                .filter(declaration -> declaration.isAnnotationPresent(Activities.class))
-                .forEach(declaration ->
-                        beans.add(new ActivityBean(declaration, create(type, effects, minute), method -> null))));
+        classes()
+                .forEach(type -> Stream.of(type.getInterfaces())
+                        .filter(declaration -> declaration.isAnnotationPresent(Activities.class))
+                        .forEach(declaration -> beans.add(
+                                new ActivityBean(declaration, create(type, effects, minute), method -> null))));
         return beans;
     }
 

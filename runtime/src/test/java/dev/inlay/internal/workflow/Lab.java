@@ -1,6 +1,5 @@
 package dev.inlay.internal.workflow;
 
-import dev.inlay.internal.peer.TestPeerErrors;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.protobuf.StringValue;
@@ -9,6 +8,7 @@ import dev.inlay.internal.peer.ActorReminder;
 import dev.inlay.internal.peer.IncomingActorCalls;
 import dev.inlay.internal.peer.OutgoingActorCalls;
 import dev.inlay.internal.peer.RuntimeActorCalls;
+import dev.inlay.internal.peer.TestPeerErrors;
 import dev.inlay.internal.schedule.DueJob;
 import dev.inlay.internal.telemetry.Telemetry;
 import dev.inlay.internal.workflow.core.Events;

@@ -4,15 +4,15 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.inlay.error.ActorError;
+import dev.inlay.error.ErrorCode.GrpcStatus;
 import dev.inlay.error.InlayException;
+import dev.inlay.internal.peer.PeerErrors;
 import dev.inlay.internal.workflow.BeanLab.Script;
 import dev.inlay.internal.workflow.core.Refusal;
 import dev.inlay.internal.workflow.typed.client.WorkflowOutbox;
 import dev.inlay.pubsub.PublishRequest;
 import dev.inlay.workflow.StartOptions;
 import dev.inlay.workflow.WorkflowClient;
-import dev.inlay.error.ErrorCode.GrpcStatus;
-import dev.inlay.internal.peer.PeerErrors;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -102,10 +102,7 @@ class RefusalTests {
     }
 
     private static Throwable answer(GrpcStatus code, String text) {
-        return new InlayException(
-                ActorError.INVOKE,
-                text,
-                PeerErrors.of(code.number(), text, null));
+        return new InlayException(ActorError.INVOKE, text, PeerErrors.of(code.number(), text, null));
     }
 
     private static final class FailingOutbox implements WorkflowOutbox {

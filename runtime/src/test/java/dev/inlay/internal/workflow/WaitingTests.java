@@ -45,9 +45,10 @@ class WaitingTests {
         assertThat(ends).noneMatch(CompletableFuture::isDone);
         lab.raise("a", "go", "now");
         lab.pass(PROMPTLY);
-        assertThat(ends).allSatisfy(end -> assertThat(end)
-                .isCompletedWithValueMatching(
-                        status -> status.getOutput().getValue().equals("now")));
+        assertThat(ends)
+                .allSatisfy(end -> assertThat(end)
+                        .isCompletedWithValueMatching(
+                                status -> status.getOutput().getValue().equals("now")));
     }
 
     @Test
@@ -82,10 +83,11 @@ class WaitingTests {
         lab.instances.forEach(instance -> instance.engine.close());
         lab.pass(Duration.ofSeconds(1));
 
-        assertThat(ends).allSatisfy(end -> assertThat(end)
-                .failsWithin(Duration.ZERO)
-                .withThrowableThat()
-                .withMessageContaining("the runtime is stopping"));
+        assertThat(ends)
+                .allSatisfy(end -> assertThat(end)
+                        .failsWithin(Duration.ZERO)
+                        .withThrowableThat()
+                        .withMessageContaining("the runtime is stopping"));
     }
 
     @Test

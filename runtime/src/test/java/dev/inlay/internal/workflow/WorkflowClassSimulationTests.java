@@ -60,9 +60,10 @@ class WorkflowClassSimulationTests {
         assertThat(beans.result("w")).isEqualTo(RESULT);
         beans.lab.pass(Duration.ofMinutes(3));
         assertThat(beans.lab.scheduler.names()).isEmpty();
-        assertThat(beans.keys).hasSize(5).allSatisfy((call, keys) -> assertThat(keys)
-                .as("the keys of " + call)
-                .hasSize(1));
+        assertThat(beans.keys)
+                .hasSize(5)
+                .allSatisfy((call, keys) ->
+                        assertThat(keys).as("the keys of " + call).hasSize(1));
         assertThat(beans.keys.values()).doesNotHaveDuplicates();
     }
 

@@ -124,10 +124,10 @@ class WorkflowQueueOrderTests extends QueueScenarios {
                 for (String id : ids(6)) {
                     StartOptions options =
                             StartOptions.withId(id).queueKey(keys.apply(id)).unlessExists();
-                    beans.lab.result(
-                            Mono.defer(() -> beans.client().start(Script.class, options, script -> script.run("")))
-                                    .timeout(Duration.ofSeconds(40), beans.lab.clock)
-                                    .retry(3));
+                    beans.lab.result(Mono.defer(
+                                    () -> beans.client().start(Script.class, options, script -> script.run("")))
+                            .timeout(Duration.ofSeconds(40), beans.lab.clock)
+                            .retry(3));
                 }
             }
             beans.lab.pass(Duration.ofMinutes(5));

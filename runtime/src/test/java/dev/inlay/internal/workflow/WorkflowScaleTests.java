@@ -108,11 +108,12 @@ class WorkflowScaleTests {
         Lab lab = lab(2, Lab.settings(false));
         startAll(lab, count, "sleep", "P30D");
         lab.pass(Duration.ofMinutes(2));
-        assertThat(lab.instances).allSatisfy(instance -> assertThat(instance.client(RawActorClient.class)
-                        .status()
-                        .activeActors()
-                        .values())
-                .containsOnly(0));
+        assertThat(lab.instances)
+                .allSatisfy(instance -> assertThat(instance.client(RawActorClient.class)
+                                .status()
+                                .activeActors()
+                                .values())
+                        .containsOnly(0));
         int writes = lab.store.writes + lab.scheduler.writes;
 
         lab.killAll();

@@ -113,9 +113,11 @@ class WorkflowScenarioTests {
 
         Scenarios(boolean writesDaprReminders) {
             lab = new Lab(1, 3, Lab.settings(writesDaprReminders));
-            lab.workflows.put("sequence", flow -> IntStream.range(0, Integer.parseInt(flow.input()))
-                    .mapToObj(number -> flow.call("echo", "" + number))
-                    .collect(Collectors.joining()));
+            lab.workflows.put(
+                    "sequence",
+                    flow -> IntStream.range(0, Integer.parseInt(flow.input()))
+                            .mapToObj(number -> flow.call("echo", "" + number))
+                            .collect(Collectors.joining()));
             lab.workflows.put("fan", flow -> {
                 int[] tasks = IntStream.range(0, Integer.parseInt(flow.input()))
                         .map(number -> flow.activity("echo", "" + number))
@@ -191,21 +193,24 @@ class WorkflowScenarioTests {
             lab.pass(Duration.ofMinutes(5));
 
             assertThat(lab.scheduler.names()).singleElement().asString().startsWith("timer-0");
-            assertThat(lab.instances).allSatisfy(instance -> assertThat(instance.client(RawActorClient.class)
-                            .status()
-                            .activeActors()
-                            .values())
-                    .containsOnly(0));
+            assertThat(lab.instances)
+                    .allSatisfy(instance -> assertThat(instance.client(RawActorClient.class)
+                                    .status()
+                                    .activeActors()
+                                    .values())
+                            .containsOnly(0));
             assertThat(lab.output("a")).isEqualTo("awake");
         }
 
         @Test
         void timersThatAreDueTogetherShareAStep() {
-            lab.workflows.put("timers", flow -> IntStream.of(IntStream.range(0, 50)
-                            .map(each -> flow.timer(MINUTE))
-                            .toArray())
-                    .mapToObj(flow::join)
-                    .collect(Collectors.joining()));
+            lab.workflows.put(
+                    "timers",
+                    flow -> IntStream.of(IntStream.range(0, 50)
+                                    .map(each -> flow.timer(MINUTE))
+                                    .toArray())
+                            .mapToObj(flow::join)
+                            .collect(Collectors.joining()));
 
             lab.start("timers", "a", "");
 

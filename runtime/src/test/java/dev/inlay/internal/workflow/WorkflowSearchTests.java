@@ -41,9 +41,11 @@ class WorkflowSearchTests {
     private static Lab lab(long seed, boolean writesDaprReminders) {
         Lab lab = new Lab(seed, 3, Lab.settings(writesDaprReminders));
         lab.index.exists = true;
-        lab.workflows.put("sequence", flow -> IntStream.range(0, Integer.parseInt(flow.input()))
-                .mapToObj(number -> flow.call("echo", "" + number))
-                .collect(Collectors.joining()));
+        lab.workflows.put(
+                "sequence",
+                flow -> IntStream.range(0, Integer.parseInt(flow.input()))
+                        .mapToObj(number -> flow.call("echo", "" + number))
+                        .collect(Collectors.joining()));
         lab.workflows.put("wait", flow -> flow.event("go"));
         lab.workflows.put("count", flow -> flow.event("go") + flow.event("go") + flow.event("go"));
         lab.workflows.put("again", flow -> flow.continueAsNew(flow.event("go")));

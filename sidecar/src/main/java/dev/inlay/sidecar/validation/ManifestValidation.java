@@ -96,9 +96,8 @@ public final class ManifestValidation {
                     .forEach(resource -> ComponentResources.readLeniently(resource).metadata().stream()
                             .filter(MetadataItem.EnvRef.class::isInstance)
                             .forEach(item -> variables.add(resource.source() + " spec.metadata[" + item.name() + "]")));
-            RuntimeBuilder builder = new RuntimeBuilder(options)
-                    .manifests(folders, manifests)
-                    .environment(ManifestValidation::variable);
+            RuntimeBuilder builder =
+                    new RuntimeBuilder(options).manifests(folders, manifests).environment(ManifestValidation::variable);
             if (request.kubernetes()) {
                 builder.defaultComponent(ComponentManifest.of(
                         "kubernetes",

@@ -310,9 +310,11 @@ public abstract class InputBindingKit implements ComponentRules {
 
     /** Reads again whenever the reading ends. */
     private Reader readAsTheRuntime() {
-        return new Reader(Mono::empty, reading -> reading.onErrorComplete()
-                .repeatWhen(ends -> ends.delayElements(Duration.ofMillis(50), Schedulers.parallel()))
-                .then());
+        return new Reader(
+                Mono::empty,
+                reading -> reading.onErrorComplete()
+                        .repeatWhen(ends -> ends.delayElements(Duration.ofMillis(50), Schedulers.parallel()))
+                        .then());
     }
 
     /** One call of {@code read}, and what its handler has got. */

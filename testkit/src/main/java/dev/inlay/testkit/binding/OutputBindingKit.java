@@ -175,8 +175,9 @@ public abstract class OutputBindingKit implements ComponentRules {
                 assertThat(failureOf(binding().invoke(request)))
                         .as("%s %s", request.operation(), request.metadata())
                         .isInstanceOfSatisfying(
-                                BindingException.class, failure -> assertThat(failure.isInvalidRequest())
-                                        .isTrue());
+                                BindingException.class,
+                                failure ->
+                                        assertThat(failure.isInvalidRequest()).isTrue());
             }
             await(send(bytes("a valid one")));
             eventually(() -> assertThat(texts(written())).containsExactly("a valid one"));

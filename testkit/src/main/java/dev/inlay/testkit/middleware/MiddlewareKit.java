@@ -152,9 +152,11 @@ public abstract class MiddlewareKit implements ComponentRules {
     void a_caller_that_goes_away_cancels_the_call_of_the_application() {
         AtomicBoolean called = new AtomicBoolean();
         AtomicBoolean cancelled = new AtomicBoolean();
-        Disposable call = filter(acceptedRequest(), request -> Mono.<InvokeResponse>never()
-                        .doOnSubscribe(subscription -> called.set(true))
-                        .doOnCancel(() -> cancelled.set(true)))
+        Disposable call = filter(
+                        acceptedRequest(),
+                        request -> Mono.<InvokeResponse>never()
+                                .doOnSubscribe(subscription -> called.set(true))
+                                .doOnCancel(() -> cancelled.set(true)))
                 .subscribe();
         Awaitility.await("the call of the application").atMost(Calls.TIMEOUT).untilTrue(called);
         call.dispose();

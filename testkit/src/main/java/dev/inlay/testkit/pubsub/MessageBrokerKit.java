@@ -312,8 +312,9 @@ public abstract class MessageBrokerKit implements ComponentRules {
     void a_bulk_subscription_gets_a_full_batch_at_once() {
         assumeTrue(fillsBatches(), "the broker hands over fewer messages at a time");
         AtomicInteger running = new AtomicInteger();
-        subscribe(new SubscribeRequest(topic, "bulk", Map.of(), 150, Mono.never()), message -> Mono.<Void>never()
-                .doFirst(running::incrementAndGet));
+        subscribe(
+                new SubscribeRequest(topic, "bulk", Map.of(), 150, Mono.never()),
+                message -> Mono.<Void>never().doFirst(running::incrementAndGet));
 
         publishAll(150, number -> keyed("message " + number, ""));
 

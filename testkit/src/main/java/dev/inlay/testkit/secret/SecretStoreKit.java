@@ -167,8 +167,9 @@ public abstract class SecretStoreKit implements ComponentRules {
         try {
             Throwable failure = failureOf(refused.init());
             assertThat(failure)
-                    .isInstanceOfSatisfying(PermanentFailure.class, permanent -> assertThat(permanent.isPermanent())
-                            .isTrue());
+                    .isInstanceOfSatisfying(
+                            PermanentFailure.class,
+                            permanent -> assertThat(permanent.isPermanent()).isTrue());
             assertThat(Throwables.getStackTrace(failure)).doesNotContain(credential);
         } finally {
             await(refused.close());

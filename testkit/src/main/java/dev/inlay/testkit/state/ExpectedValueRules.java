@@ -206,8 +206,9 @@ interface ExpectedValueRules extends StateRules {
                 expected("app||kept", json("kept")),
                 unexpected);
         assertThat(failure)
-                .isInstanceOfSatisfying(UnexpectedValueException.class, rejection -> assertThat(rejection.key())
-                        .isEqualTo(unexpected.key()))
+                .isInstanceOfSatisfying(
+                        UnexpectedValueException.class,
+                        rejection -> assertThat(rejection.key()).isEqualTo(unexpected.key()))
                 .hasMessageContaining(unexpected.key())
                 .hasMessageNotContainingAny("present", "secret");
         underTest().assertAbsent("app||new");

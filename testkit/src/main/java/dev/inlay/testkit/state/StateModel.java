@@ -85,8 +85,13 @@ final class StateModel {
             underTest.store().bulk(operations).block(Calls.TIMEOUT);
         } else {
             Throwable failure = Calls.failureOf(underTest.store().bulk(operations));
-            assertThat(failure).isInstanceOfSatisfying(BulkStateException.class, bulk -> assertThat(bulk.failures())
-                    .containsOnlyKeys(refused.stream().map(StoreOperation::key).toList()));
+            assertThat(failure)
+                    .isInstanceOfSatisfying(
+                            BulkStateException.class,
+                            bulk -> assertThat(bulk.failures())
+                                    .containsOnlyKeys(refused.stream()
+                                            .map(StoreOperation::key)
+                                            .toList()));
         }
         operations.stream().filter(this::mustSucceed).toList().forEach(this::remember);
         compare(keysOf(operations));

@@ -1,6 +1,5 @@
 package dev.inlay.architecture;
 
-import dev.inlay.internal.boot.MissingModuleException;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.classes;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -20,6 +19,7 @@ import com.tngtech.archunit.lang.ArchCondition;
 import com.tngtech.archunit.lang.ArchRule;
 import com.tngtech.archunit.lang.ConditionEvents;
 import com.tngtech.archunit.lang.SimpleConditionEvent;
+import dev.inlay.internal.boot.MissingModuleException;
 import dev.inlay.internal.support.DetachedThreads;
 import java.util.List;
 import java.util.Set;
@@ -66,8 +66,7 @@ class ApiBoundaryTests {
         void failure() throws MissingModuleException;
     }
 
-    private static ArchCondition<JavaClass> notExpose(
-            String description, Predicate<JavaClass> isHidden) {
+    private static ArchCondition<JavaClass> notExpose(String description, Predicate<JavaClass> isHidden) {
         return new ArchCondition<>("not have " + description + " in their signatures") {
             @Override
             public void check(JavaClass type, ConditionEvents events) {

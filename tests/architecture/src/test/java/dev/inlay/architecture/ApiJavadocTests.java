@@ -35,10 +35,9 @@ import org.junit.jupiter.api.Test;
  */
 class ApiJavadocTests {
 
-    private static final Pattern API_PACKAGES =
-            Pattern.compile("(api|platform-starter/\\w+)/src/main/java/dev/inlay/"
-                    + "(actor|binding|configuration|conversation|crypto|invoke|job|lock|pubsub|secret|state|test|workflow"
-                    + "|spring/(configuration|data|invoke|outbox|test))/\\w+\\.java");
+    private static final Pattern API_PACKAGES = Pattern.compile("(api|platform-starter/\\w+)/src/main/java/dev/inlay/"
+            + "(actor|binding|configuration|conversation|crypto|invoke|job|lock|pubsub|secret|state|test|workflow"
+            + "|spring/(configuration|data|invoke|outbox|test))/\\w+\\.java");
 
     /** The types in those packages that are for the authors of components. */
     private static final Pattern SPI = Pattern.compile(".*/(BindingComponent|BindingEvent|InputBinding|OutputBinding"

@@ -1,6 +1,5 @@
 package dev.inlay.architecture;
 
-import static com.tngtech.archunit.base.DescribedPredicate.alwaysTrue;
 import static com.tngtech.archunit.base.DescribedPredicate.not;
 import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideInAPackage;
 import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideInAnyPackage;
@@ -28,10 +27,6 @@ import com.tngtech.archunit.lang.ArchCondition;
 import com.tngtech.archunit.lang.ArchRule;
 import com.tngtech.archunit.lang.ConditionEvents;
 import com.tngtech.archunit.lang.SimpleConditionEvent;
-import com.tngtech.archunit.library.dependencies.SliceAssignment;
-import com.tngtech.archunit.library.dependencies.SliceIdentifier;
-import dev.inlay.RuntimeOptions;
-import dev.inlay.internal.endpoint.ApiConfiguration;
 import java.time.Duration;
 import java.util.List;
 import java.util.Set;
@@ -116,7 +111,11 @@ class ArchitectureTests {
     static final ArchRule onlyTheTimeSourceReadsClocks = noClasses()
             .that()
             .resideOutsideOfPackages(
-                    "dev.inlay.time..", "dev.inlay.internal.time..", "dev.inlay.cli..", "dev.inlay.benchmarks..", "dev.inlay.samples..")
+                    "dev.inlay.time..",
+                    "dev.inlay.internal.time..",
+                    "dev.inlay.cli..",
+                    "dev.inlay.benchmarks..",
+                    "dev.inlay.samples..")
             .should()
             .callMethodWhere(readsAClockOrSleeps())
             .because("timeouts and retries are tested in virtual time");
@@ -125,7 +124,11 @@ class ArchitectureTests {
     static final ArchRule delaysSpecifyAScheduler = noClasses()
             .that()
             .resideOutsideOfPackages(
-                    "dev.inlay.time..", "dev.inlay.internal.time..", "dev.inlay.cli..", "dev.inlay.benchmarks..", "dev.inlay.samples..")
+                    "dev.inlay.time..",
+                    "dev.inlay.internal.time..",
+                    "dev.inlay.cli..",
+                    "dev.inlay.benchmarks..",
+                    "dev.inlay.samples..")
             .should()
             .callMethodWhere(delaysOnTheDefaultScheduler())
             .because("a delay on the default scheduler ignores the injected time source");
@@ -165,16 +168,16 @@ class ArchitectureTests {
             .that()
             .resideOutsideOfPackages(
                     "dev.inlay.internal.network..",
-"dev.inlay.internal.peer",
-"dev.inlay.internal.app",
-"dev.inlay.internal.endpoint",
-"dev.inlay.internal.job.model",
-"dev.inlay.internal.job.store..",
-"dev.inlay.internal.job.trigger",
-"dev.inlay.internal.job.scheduler",
-"dev.inlay.internal.workflow..",
-"dev.inlay.internal.placement",
-"dev.inlay.testkit.internal.job..",
+                    "dev.inlay.internal.peer",
+                    "dev.inlay.internal.app",
+                    "dev.inlay.internal.endpoint",
+                    "dev.inlay.internal.job.model",
+                    "dev.inlay.internal.job.store..",
+                    "dev.inlay.internal.job.trigger",
+                    "dev.inlay.internal.job.scheduler",
+                    "dev.inlay.internal.workflow..",
+                    "dev.inlay.internal.placement",
+                    "dev.inlay.testkit.internal.job..",
                     "dev.inlay.component.pluggable..",
                     "dev.inlay.controlplane..",
                     "dev.inlay.testkit.controlplane..",

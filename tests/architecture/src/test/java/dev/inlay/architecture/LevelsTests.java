@@ -41,13 +41,15 @@ class LevelsTests {
             .resideOutsideOfPackage(ENGINES + "network..")
             .should()
             .dependOnClassesThat()
-            .haveNameMatching("(io\\.(grpc|netty|prometheus)|reactor\\.netty)\\..*|dev\\.inlay\\.protocol\\..*Grpc(\\$.*)?")
+            .haveNameMatching(
+                    "(io\\.(grpc|netty|prometheus)|reactor\\.netty)\\..*|dev\\.inlay\\.protocol\\..*Grpc(\\$.*)?")
             .because("jobs, workflows and actors work without a network");
 
     @ArchTest
     static void noPackageUsesOneOfAHigherLevel(JavaClasses classes) throws IOException {
         Map<String, Integer> rows = rowsOfTheTable();
-        List<JavaClass> engines = classes.stream().filter(LevelsTests::isOfAnEngine).toList();
+        List<JavaClass> engines =
+                classes.stream().filter(LevelsTests::isOfAnEngine).toList();
 
         assertThat(rows.keySet())
                 .as("the packages in the table of levels")
@@ -55,7 +57,8 @@ class LevelsTests {
         assertThat(engines.stream()
                         .flatMap(type -> type.getDirectDependenciesFromSelf().stream())
                         .filter(use -> isOfAnEngine(use.getTargetClass()))
-                        .filter(use -> rows.get(topPackage(use.getTargetClass())) < rows.get(topPackage(use.getOriginClass()))))
+                        .filter(use -> rows.get(topPackage(use.getTargetClass()))
+                                < rows.get(topPackage(use.getOriginClass()))))
                 .isEmpty();
     }
 

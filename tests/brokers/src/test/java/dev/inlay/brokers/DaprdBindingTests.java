@@ -68,12 +68,14 @@ class DaprdBindingTests {
         DisposableServer application = HttpServer.create()
                 .host("127.0.0.1")
                 .route(routes -> routes.options("/turns", (request, response) -> response.send())
-                        .post("/turns", (request, response) -> request.receive()
-                                .aggregate()
-                                .asString()
-                                .doOnNext(body -> received.add(
-                                        body + " " + request.requestHeaders().get(keyName)))
-                                .then()))
+                        .post(
+                                "/turns",
+                                (request, response) -> request.receive()
+                                        .aggregate()
+                                        .asString()
+                                        .doOnNext(body -> received.add(body + " "
+                                                + request.requestHeaders().get(keyName)))
+                                        .then()))
                 .bindNow();
         try {
             await(binding.init());

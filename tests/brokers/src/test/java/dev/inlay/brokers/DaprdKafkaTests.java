@@ -72,11 +72,12 @@ class DaprdKafkaTests {
                 }
 
                 List<String> theirs = application.received();
-                Awaitility.await().atMost(Calls.TIMEOUT).untilAsserted(() -> assertThat(
-                                Stream.of(ours, theirs).flatMap(List::stream))
-                        .containsAll(IntStream.range(0, MESSAGES)
-                                .mapToObj(Integer::toString)
-                                .toList()));
+                Awaitility.await()
+                        .atMost(Calls.TIMEOUT)
+                        .untilAsserted(() -> assertThat(Stream.of(ours, theirs).flatMap(List::stream))
+                                .containsAll(IntStream.range(0, MESSAGES)
+                                        .mapToObj(Integer::toString)
+                                        .toList()));
                 assertThat(numbers(ours)).isNotEmpty().doesNotContainAnyElementsOf(numbers(theirs));
                 assertOrderByKey(ours);
                 assertOrderByKey(theirs);

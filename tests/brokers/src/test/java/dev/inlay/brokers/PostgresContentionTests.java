@@ -206,9 +206,11 @@ class PostgresContentionTests {
                     .flatMap(write -> write.cast(Throwable.class).onErrorResume(Mono::just))
                     .collectList());
 
-            assertThat(failures).hasSize(3).allSatisfy(failure -> assertThat(failure)
-                    .isInstanceOf(StateStoreUnavailableException.class)
-                    .hasMessageContaining("locked by an open transaction"));
+            assertThat(failures)
+                    .hasSize(3)
+                    .allSatisfy(failure -> assertThat(failure)
+                            .isInstanceOf(StateStoreUnavailableException.class)
+                            .hasMessageContaining("locked by an open transaction"));
             String query = String.valueOf(failures.get(0).getMessage()).replaceAll(".*(select .*)\\)", "$1");
             assertThat(sql.queryForList(query).get(0)).containsEntry("query", "update state set value = '1'");
         }

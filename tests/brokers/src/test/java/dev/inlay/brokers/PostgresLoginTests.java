@@ -55,10 +55,11 @@ class PostgresLoginTests {
             statement.execute("select pg_reload_conf()");
             statement.execute("create user mistyped password 'secret'");
         }
-        Awaitility.await().atMost(Calls.TIMEOUT).until(() -> String.valueOf(
-                        initFailure(url("late:secret", server.port(), "postgres"))
+        Awaitility.await()
+                .atMost(Calls.TIMEOUT)
+                .until(() -> String.valueOf(initFailure(url("late:secret", server.port(), "postgres"))
                                 .getMessage())
-                .contains("password authentication failed"));
+                        .contains("password authentication failed"));
     }
 
     @Test
@@ -91,9 +92,10 @@ class PostgresLoginTests {
         try (Connection connection = server.database("postgres").getConnection();
                 Statement statement = connection.createStatement()) {
             CompletableFuture<Void> start = registry.start().toFuture();
-            Awaitility.await().atMost(Calls.TIMEOUT).until(() -> String.valueOf(
-                            registry.statuses().get(0).problem())
-                    .contains("password authentication failed"));
+            Awaitility.await()
+                    .atMost(Calls.TIMEOUT)
+                    .until(() -> String.valueOf(registry.statuses().get(0).problem())
+                            .contains("password authentication failed"));
 
             statement.execute("create user late superuser password 'secret'");
 

@@ -111,8 +111,9 @@ class PostgresStallTests {
         });
         List<String> replicated = sql.queryForList("select key from state", String.class);
 
-        await().atMost(Calls.TIMEOUT).untilAsserted(() -> assertThat(Calls.failureOf(save.get()))
-                .hasMessageContaining("commits wait for a synchronous standby"));
+        await().atMost(Calls.TIMEOUT)
+                .untilAsserted(() -> assertThat(Calls.failureOf(save.get()))
+                        .hasMessageContaining("commits wait for a synchronous standby"));
         await().during(Duration.ofSeconds(2))
                 .atMost(Calls.TIMEOUT)
                 .untilAsserted(() -> assertThat(Calls.failureOf(save.get())).hasMessageContaining("PostgreSQL"));

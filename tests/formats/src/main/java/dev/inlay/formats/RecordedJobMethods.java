@@ -1,8 +1,8 @@
 package dev.inlay.formats;
 
-import dev.inlay.internal.boot.ManagedRuntime;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import dev.inlay.internal.boot.ManagedRuntime;
 import dev.inlay.internal.call.Invocation;
 import dev.inlay.internal.call.MethodInvoker;
 import dev.inlay.internal.job.run.JobDefinition;

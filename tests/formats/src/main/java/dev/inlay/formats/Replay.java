@@ -104,10 +104,12 @@ public final class Replay {
     }
 
     public int child(String appId, String workflow, String input) {
-        return begin(appId, action -> action.getCreateChildWorkflowBuilder()
-                .setInstanceId(response.getInstanceId() + "-child")
-                .setName(workflow)
-                .setInput(StringValue.of(input)));
+        return begin(
+                appId,
+                action -> action.getCreateChildWorkflowBuilder()
+                        .setInstanceId(response.getInstanceId() + "-child")
+                        .setName(workflow)
+                        .setInput(StringValue.of(input)));
     }
 
     /** @param event whose timeout it is; empty for none */

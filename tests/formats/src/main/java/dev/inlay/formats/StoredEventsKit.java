@@ -98,9 +98,11 @@ public abstract class StoredEventsKit {
                 letters.replay(PUBSUB, "orders").block(LIMIT);
 
                 assertEvent(receive(broker, "orders", "", 4), "dead", Map.of());
-                Awaitility.await().atMost(LIMIT).until(() -> Long.valueOf(0)
-                        .equals(broker.countWaiting("rejected", Subscription.DEAD_LETTER_GROUP)
-                                .block(LIMIT)));
+                Awaitility.await()
+                        .atMost(LIMIT)
+                        .until(() -> Long.valueOf(0)
+                                .equals(broker.countWaiting("rejected", Subscription.DEAD_LETTER_GROUP)
+                                        .block(LIMIT)));
             }
         } finally {
             broker.close().block(LIMIT);

@@ -284,10 +284,11 @@ class DaprdWorkflowTests {
         }
 
         void awaitUnpaid(String id) {
-            await().atMost(LIMIT).until(() -> state(TaskHubSidecarServiceGrpc.getGetInstanceMethod(), id)
-                    .getCustomStatus()
-                    .getValue()
-                    .equals("unpaid"));
+            await().atMost(LIMIT)
+                    .until(() -> state(TaskHubSidecarServiceGrpc.getGetInstanceMethod(), id)
+                            .getCustomStatus()
+                            .getValue()
+                            .equals("unpaid"));
         }
 
         String output(String id) {

@@ -1,11 +1,11 @@
 package dev.inlay.formats;
 
-import dev.inlay.internal.boot.RuntimeBuilder;
-import dev.inlay.internal.boot.ManagedRuntime;
 import dev.inlay.RuntimeOptions;
 import dev.inlay.component.ComponentFactory;
 import dev.inlay.component.ComponentManifest;
 import dev.inlay.component.ResourceSource;
+import dev.inlay.internal.boot.ManagedRuntime;
+import dev.inlay.internal.boot.RuntimeBuilder;
 import dev.inlay.state.StateStore;
 import dev.inlay.state.StateValue;
 import dev.inlay.state.StoreDelete;

@@ -1,7 +1,7 @@
 package dev.inlay.formats;
 
-import dev.inlay.internal.boot.ManagedRuntime;
 import com.google.protobuf.StringValue;
+import dev.inlay.internal.boot.ManagedRuntime;
 import dev.inlay.internal.network.grpc.ReactiveCalls;
 import dev.inlay.internal.workflow.LazyWorkflows;
 import dev.inlay.internal.workflow.WorkerStreams;

@@ -1,6 +1,5 @@
 package dev.inlay.formats;
 
-import dev.inlay.internal.boot.ManagedRuntime;
 import static dev.inlay.formats.LoadedStore.LIMIT;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static java.util.Objects.requireNonNull;
@@ -24,6 +23,7 @@ import dev.inlay.internal.actor.typed.ActorBeans;
 import dev.inlay.internal.actor.typed.ActorClass;
 import dev.inlay.internal.actor.typed.ActorDependencies;
 import dev.inlay.internal.app.AppHealth;
+import dev.inlay.internal.boot.ManagedRuntime;
 import dev.inlay.internal.job.client.RawJobClient;
 import dev.inlay.internal.schedule.JobData;
 import dev.inlay.internal.schedule.JobKey;
@@ -79,9 +79,11 @@ class StoredActorsTests {
             RecordingBroker broker = new RecordingBroker();
             ManagedRuntime runtime = host(store.start(broker, store.manifest(), broker.manifest("pubsub")));
 
-            await().pollInterval(Duration.ofMillis(10)).atMost(LIMIT).untilAsserted(() -> assertThat(reminders(runtime))
-                    .extracting(reminder -> reminder.key().name())
-                    .containsExactlyInAnyOrder("expire", "offer"));
+            await().pollInterval(Duration.ofMillis(10))
+                    .atMost(LIMIT)
+                    .untilAsserted(() -> assertThat(reminders(runtime))
+                            .extracting(reminder -> reminder.key().name())
+                            .containsExactlyInAnyOrder("expire", "offer"));
 
             assertThat(broker.messages).singleElement().satisfies(StoredActorsTests::assertEvent);
             assertThat(runtime.client(RawJobClient.class).list().collectList().block(LIMIT))

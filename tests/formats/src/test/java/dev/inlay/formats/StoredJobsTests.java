@@ -1,6 +1,5 @@
 package dev.inlay.formats;
 
-import dev.inlay.internal.boot.ManagedRuntime;
 import static dev.inlay.formats.LoadedStore.LIMIT;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -19,6 +18,7 @@ import dev.inlay.internal.actor.typed.ActorBeans;
 import dev.inlay.internal.actor.typed.ActorClass;
 import dev.inlay.internal.actor.typed.ActorDependencies;
 import dev.inlay.internal.app.AppHealth;
+import dev.inlay.internal.boot.ManagedRuntime;
 import dev.inlay.internal.job.client.RawJobClient;
 import dev.inlay.internal.schedule.JobData;
 import dev.inlay.internal.schedule.JobKey;

@@ -1,11 +1,11 @@
 package dev.inlay.formats;
 
-import dev.inlay.internal.boot.ManagedRuntime;
 import static dev.inlay.formats.LoadedStore.LIMIT;
 import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.inlay.internal.app.AppHealth;
+import dev.inlay.internal.boot.ManagedRuntime;
 import dev.inlay.protocol.internal.workflow.OrchestrationStatus;
 import dev.inlay.protocol.internal.workflow.WorkflowMetadata;
 import java.nio.file.Path;

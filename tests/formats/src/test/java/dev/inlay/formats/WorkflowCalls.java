@@ -1,10 +1,10 @@
 package dev.inlay.formats;
 
-import dev.inlay.internal.boot.ManagedRuntime;
 import static dev.inlay.formats.LoadedStore.LIMIT;
 import static java.util.Objects.requireNonNull;
 
 import com.google.protobuf.StringValue;
+import dev.inlay.internal.boot.ManagedRuntime;
 import dev.inlay.internal.workflow.LazyWorkflows;
 import dev.inlay.internal.workflow.Workflows;
 import dev.inlay.protocol.internal.workflow.CreateInstanceRequest;

@@ -1,11 +1,11 @@
 package dev.inlay.monitoring;
 
-import dev.inlay.internal.boot.ManagedRuntime;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 import static org.awaitility.Awaitility.await;
 
 import dev.inlay.InlayRuntime;
+import dev.inlay.internal.boot.ManagedRuntime;
 import dev.inlay.internal.cluster.ClusterMeters;
 import dev.inlay.internal.cluster.ClusterStatus;
 import dev.inlay.internal.telemetry.FailureListener;
@@ -84,7 +84,9 @@ class MonitoringTests {
 
     /** A turn is stuck only after 30 seconds, and a cluster or an input binding needs a server. The meters are the real ones. */
     private static void reportWhatIsCostlyToCause() {
-        Telemetry telemetry = ManagedRuntime.of(shop.getBean(InlayRuntime.class)).api(() -> {}).telemetry();
+        Telemetry telemetry = ManagedRuntime.of(shop.getBean(InlayRuntime.class))
+                .api(() -> {})
+                .telemetry();
         telemetry.actorListener().stuckTurnsChanged("Cart", 1);
         FailureListener.of(telemetry).deadLetterForwarded("queue");
         ClusterMeters.register(() -> new ClusterStatus(true, List.of(), null), shop.getBean(MeterRegistry.class));
@@ -174,14 +176,15 @@ class MonitoringTests {
                 .map(row -> row.group(1).strip())
                 .toList();
 
-        await().atMost(LIMIT).untilAsserted(() -> assertThat(shop.getBean(MeterRegistry.class).getMeters().stream()
-                        .filter(meter -> meter instanceof Counter || meter instanceof Gauge)
-                        .map(Meter::getId)
-                        // The guide of the outbox has its gauges.
-                        .filter(id -> id.getName().matches("inlay\\.(?!outbox).*"))
-                        .map(MonitoringTests::row)
-                        .distinct())
-                .containsExactlyInAnyOrderElementsOf(described));
+        await().atMost(LIMIT)
+                .untilAsserted(() -> assertThat(shop.getBean(MeterRegistry.class).getMeters().stream()
+                                .filter(meter -> meter instanceof Counter || meter instanceof Gauge)
+                                .map(Meter::getId)
+                                // The guide of the outbox has its gauges.
+                                .filter(id -> id.getName().matches("inlay\\.(?!outbox).*"))
+                                .map(MonitoringTests::row)
+                                .distinct())
+                        .containsExactlyInAnyOrderElementsOf(described));
     }
 
     private static String row(Meter.Id meter) {

@@ -1,6 +1,5 @@
 package com.example.copies;
 
-import dev.inlay.internal.boot.ManagedRuntime;
 import static com.example.runs.Instance.LIMIT;
 import static com.example.runs.Instance.eventually;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -18,6 +17,7 @@ import dev.inlay.InlayRuntime;
 import dev.inlay.actor.ActorClient;
 import dev.inlay.error.ActorError;
 import dev.inlay.error.InlayException;
+import dev.inlay.internal.boot.ManagedRuntime;
 import dev.inlay.job.TaskOptions;
 import dev.inlay.pubsub.PublishClient;
 import dev.inlay.testkit.internal.server.MySqlServer;

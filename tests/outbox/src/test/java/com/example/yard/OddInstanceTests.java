@@ -1,10 +1,10 @@
 package com.example.yard;
 
-import dev.inlay.internal.boot.ManagedRuntime;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import com.example.yard.Yard.Desk;
+import dev.inlay.internal.boot.ManagedRuntime;
 import dev.inlay.job.JobOptions;
 import dev.inlay.lock.LockClient;
 import dev.inlay.spring.internal.actuator.ComponentHealth;

@@ -162,9 +162,10 @@ class MixedRuntimesTests {
         ManagedChannel channel = GrpcForwarder.connect(daprd.grpcPort());
         ManagedChannel toEmbedded = GrpcForwarder.connect(embedded.grpcPort());
         try {
-            await().atMost(LIMIT).ignoreExceptions().untilAsserted(() -> assertThat(
-                            GrpcForwarder.say(channel, "first", "hello"))
-                    .isEqualTo("hello at fourth via third via second via first"));
+            await().atMost(LIMIT)
+                    .ignoreExceptions()
+                    .untilAsserted(() -> assertThat(GrpcForwarder.say(channel, "first", "hello"))
+                            .isEqualTo("hello at fourth via third via second via first"));
             talk(toEmbedded);
         } finally {
             channel.shutdownNow();

@@ -111,9 +111,11 @@ class SamplesTests {
     }
 
     private static void awaitOrders(Sample node, Sample python, int count) {
-        await().atMost(LIMIT).untilAsserted(() -> assertThat(node.application().linesWith(PERSISTED))
-                .as(() -> node.application().output() + python.application().output())
-                .hasSizeGreaterThanOrEqualTo(count));
+        await().atMost(LIMIT)
+                .untilAsserted(() -> assertThat(node.application().linesWith(PERSISTED))
+                        .as(() -> node.application().output()
+                                + python.application().output())
+                        .hasSizeGreaterThanOrEqualTo(count));
     }
 
     @Test

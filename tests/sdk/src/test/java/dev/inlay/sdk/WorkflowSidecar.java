@@ -40,8 +40,9 @@ final class WorkflowSidecar {
     /** With Dapr's reminders an activity begins before its step is stored, and a crash between the two can repeat it twice. */
     void killAndRestartDuring(String activity) throws IOException {
         var redis = runtimes.redis().commands();
-        await().atMost(SampleWorkflows.LIMIT).until(() -> redis.keys("*||history-*").stream()
-                .anyMatch(key -> String.valueOf(redis.hget(key, "data")).contains(activity)));
+        await().atMost(SampleWorkflows.LIMIT)
+                .until(() -> redis.keys("*||history-*").stream()
+                        .anyMatch(key -> String.valueOf(redis.hget(key, "data")).contains(activity)));
 
         ProcessHandle killed = process.process().handle();
         killed.destroyForcibly();

@@ -114,12 +114,11 @@ class SidecarCloudModulesTests {
             if (exchange.getRequestMethod().equals("POST")) {
                 EVENTS.put(path, new String(exchange.getRequestBody().readAllBytes(), UTF_8));
             }
-            String response =
-                    switch (path) {
-                        case "/dapr/config" -> "{\"entities\": [\"Cart\"]}";
-                        case "/dapr/subscribe" -> SUBSCRIPTIONS;
-                        default -> "{}";
-                    };
+            String response = switch (path) {
+                case "/dapr/config" -> "{\"entities\": [\"Cart\"]}";
+                case "/dapr/subscribe" -> SUBSCRIPTIONS;
+                default -> "{}";
+            };
             exchange.getResponseHeaders().add("Content-Type", "application/json");
             exchange.sendResponseHeaders(200, 0);
             exchange.getResponseBody().write(response.getBytes(UTF_8));

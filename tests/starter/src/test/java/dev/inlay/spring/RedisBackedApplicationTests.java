@@ -93,8 +93,9 @@ class RedisBackedApplicationTests {
         String waitingMessage =
                 "statestore (state.redis/v1) is not ready yet: redis store: error connecting to redis at 127.0.0.1:"
                         + PORT + ": connection refused; waiting up to 1m0s, ";
-        await("the log message about Redis").atMost(LIMIT).untilAsserted(() -> assertThat(output.getOut())
-                .contains(waitingMessage));
+        await("the log message about Redis")
+                .atMost(LIMIT)
+                .untilAsserted(() -> assertThat(output.getOut()).contains(waitingMessage));
         redis = startRedis();
         application = starting.get(LIMIT.toSeconds(), TimeUnit.SECONDS);
     }

@@ -49,10 +49,11 @@ class RedisClusterTests {
                 assertThat(replica.commands().keys("after*")).hasSize(BURST);
 
                 replica.kill();
-                await("a rejection instead of a timeout").atMost(Calls.TIMEOUT).untilAsserted(() -> assertThat(
-                                Calls.failureOf(save(store, "after0")))
-                        .isInstanceOf(StateStoreUnavailableException.class)
-                        .hasMessageContaining("not connected"));
+                await("a rejection instead of a timeout")
+                        .atMost(Calls.TIMEOUT)
+                        .untilAsserted(() -> assertThat(Calls.failureOf(save(store, "after0")))
+                                .isInstanceOf(StateStoreUnavailableException.class)
+                                .hasMessageContaining("not connected"));
             } finally {
                 Calls.await(store.close());
             }

@@ -124,7 +124,8 @@ class TimeDriverTests {
 
     @Test
     void eventsThatWaitForTheirRedeliveryHaveALimit() {
-        TestRedelivery redelivery = new TestRedelivery(message -> Mono.error(new IllegalStateException("rejected")), scheduler);
+        TestRedelivery redelivery =
+                new TestRedelivery(message -> Mono.error(new IllegalStateException("rejected")), scheduler);
         BrokerMessage megabyte = new BrokerMessage("orders", new byte[1 << 20], Map.of());
         Flux.range(0, 63).concatMap(each -> redelivery.handle(megabyte)).blockLast();
 

@@ -1,8 +1,8 @@
 package dev.inlay.wire;
 
-import dev.inlay.internal.boot.RuntimeBuilder;
-import dev.inlay.internal.boot.ManagedRuntime;
 import dev.inlay.RuntimeOptions;
+import dev.inlay.internal.boot.ManagedRuntime;
+import dev.inlay.internal.boot.RuntimeBuilder;
 import dev.inlay.internal.network.api.ApiOptions;
 import dev.inlay.internal.network.api.http.HttpApiServer;
 import dev.inlay.internal.network.app.HttpAppChannel;
@@ -28,8 +28,7 @@ final class LowMemoryRuntime {
     public static void main(String[] args) throws Exception {
         URI application = URI.create("http://127.0.0.1:" + args[0]);
         LoopResources loops = LoopResources.create("low-memory");
-        ManagedRuntime runtime = new RuntimeBuilder(RuntimeOptions.of("app").withHostAddress("127.0.0.1"))
-                .build();
+        ManagedRuntime runtime = new RuntimeBuilder(RuntimeOptions.of("app").withHostAddress("127.0.0.1")).build();
         runtime.start().block(LIMIT);
         runtime.serve(new HttpAppChannel(() -> application)).block(LIMIT);
         ApiOptions options =

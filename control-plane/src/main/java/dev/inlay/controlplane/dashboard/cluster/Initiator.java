@@ -36,6 +36,8 @@ enum Initiator {
         if (headers.first("Referer", "").startsWith(own + "/")) {
             return OWN_PAGE;
         }
-        return headers.contains("Referer") || headers.first("User-Agent", "").startsWith("Mozilla/") ? UNKNOWN : PROGRAM;
+        return headers.contains("Referer") || headers.first("User-Agent", "").startsWith("Mozilla/")
+                ? UNKNOWN
+                : PROGRAM;
     }
 }

@@ -7,9 +7,9 @@ import dev.inlay.internal.network.http.ResponseBodies;
 import dev.inlay.internal.network.oauth.ProviderConfiguration;
 import dev.inlay.internal.network.oauth.TokenForm;
 import dev.inlay.internal.network.oauth.TokenReply;
+import dev.inlay.message.MessageHeaders;
 import dev.inlay.time.TimeSource;
 import io.netty.buffer.Unpooled;
-import dev.inlay.message.MessageHeaders;
 import io.netty.handler.codec.http.QueryStringEncoder;
 import java.io.IOException;
 import java.net.URI;
@@ -83,7 +83,8 @@ public final class OpenIdProvider {
                 .flatMap(body -> Mono.fromCallable(() -> ProviderConfiguration.parse(body)));
     }
 
-    private Login begin(ProviderConfiguration configuration, String address, MessageHeaders headers) throws IOException {
+    private Login begin(ProviderConfiguration configuration, String address, MessageHeaders headers)
+            throws IOException {
         String state = ViewerSecrets.create();
         String verifier = ViewerSecrets.create();
         QueryStringEncoder url = new QueryStringEncoder(configuration.authorizationEndpoint());

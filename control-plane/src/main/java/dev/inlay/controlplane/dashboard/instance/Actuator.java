@@ -2,8 +2,8 @@ package dev.inlay.controlplane.dashboard.instance;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
-import dev.inlay.dashboard.internal.instance.RuntimeApi.Answer;
 import dev.inlay.dashboard.internal.instance.HttpVerb;
+import dev.inlay.dashboard.internal.instance.RuntimeApi.Answer;
 import java.io.IOException;
 import java.net.URI;
 import java.net.URISyntaxException;

@@ -1,12 +1,12 @@
 package dev.inlay.controlplane.dashboard.instance;
 
-import io.netty.handler.codec.http.HttpMethod;
 import dev.inlay.dashboard.internal.instance.RuntimeApi.Answer;
 import dev.inlay.dashboard.internal.instance.RuntimeTransport;
 import dev.inlay.internal.network.http.ResponseBodies;
 import dev.inlay.message.MessageTooLargeException;
 import dev.inlay.time.TimeSource;
 import io.netty.buffer.Unpooled;
+import io.netty.handler.codec.http.HttpMethod;
 import java.net.SocketTimeoutException;
 import java.time.Duration;
 import reactor.core.publisher.Mono;

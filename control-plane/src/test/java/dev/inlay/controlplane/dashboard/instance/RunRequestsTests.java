@@ -8,15 +8,15 @@ import dev.inlay.controlplane.dashboard.viewer.LocalAccess;
 import dev.inlay.controlplane.dashboard.viewer.LocalViewer;
 import dev.inlay.dashboard.internal.instance.AppControl;
 import dev.inlay.dashboard.internal.instance.Fleet;
+import dev.inlay.dashboard.internal.instance.HttpVerb;
 import dev.inlay.dashboard.internal.instance.RuntimeApi;
 import dev.inlay.dashboard.internal.page.Dashboard;
 import dev.inlay.dashboard.internal.page.PageRequest;
 import dev.inlay.dashboard.internal.page.PageResponse;
 import dev.inlay.dashboard.internal.trace.TraceStore;
 import dev.inlay.dashboard.internal.viewer.Access;
-import dev.inlay.time.TimeSource;
 import dev.inlay.message.MessageHeaders;
-import dev.inlay.dashboard.internal.instance.HttpVerb;
+import dev.inlay.time.TimeSource;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -48,7 +48,10 @@ class RunRequestsTests {
         TimeSource time = TimeSource.system();
         Access access =
                 new LocalAccess(new LocalViewer(new LogStore(1), new LocalManifests(time), control), "secret", 1);
-        MessageHeaders headers = MessageHeaders.builder().set("Host", "localhost").set("Authorization", "Bearer secret").build();
+        MessageHeaders headers = MessageHeaders.builder()
+                .set("Host", "localhost")
+                .set("Authorization", "Bearer secret")
+                .build();
         Mono<Map<String, String>> fields = access.visit(headers, "")
                 .map(visit -> PageRequest.decodeForm(
                         (form + "&token=" + visit.formToken()).getBytes(StandardCharsets.UTF_8)));
@@ -83,7 +86,8 @@ class RunRequestsTests {
 
     @Test
     void anApplicationThatHasEndedCanBeStarted() throws IOException {
-        assertThat(submit("action=restart&id=ended").headers().first("Location")).isEqualTo("/applications/ended");
+        assertThat(submit("action=restart&id=ended").headers().first("Location"))
+                .isEqualTo("/applications/ended");
 
         assertThat(requests()).singleElement().asString().contains("\"restart\"", "\"ended\"");
     }

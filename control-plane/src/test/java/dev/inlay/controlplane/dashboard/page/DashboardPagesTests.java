@@ -492,10 +492,15 @@ class DashboardPagesTests {
 
     @Test
     void theOverviewNamesFailedAndLateWork() {
-        await().atMost(LIMIT).untilAsserted(() -> assertThat(get("/overview").body())
-                .contains(
-                        "2 failed jobs or reminders", " is late", "Backlog: 10,000+", "2 dead letters", "1 stuck actor")
-                .doesNotContain("Nothing needs you", "Not everything", EVIL));
+        await().atMost(LIMIT)
+                .untilAsserted(() -> assertThat(get("/overview").body())
+                        .contains(
+                                "2 failed jobs or reminders",
+                                " is late",
+                                "Backlog: 10,000+",
+                                "2 dead letters",
+                                "1 stuck actor")
+                        .doesNotContain("Nothing needs you", "Not everything", EVIL));
     }
 
     @Test

@@ -99,11 +99,13 @@ class PostgresJobStoreTests extends FailedTriggerRules {
             statement.execute("begin; lock table inlay_jobs");
             CompletableFuture<Void> deletion = store.delete("any").toFuture();
 
-            await().atMost(Calls.TIMEOUT).until(() -> statement
-                    .executeQuery("select pg_terminate_backend(pid) from pg_locks where not granted"
-                            + " and relation = 'inlay_jobs'::regclass"
-                            + " and database = (select oid from pg_database where datname = current_database())")
-                    .next());
+            await().atMost(Calls.TIMEOUT)
+                    .until(() -> statement
+                            .executeQuery(
+                                    "select pg_terminate_backend(pid) from pg_locks where not granted"
+                                            + " and relation = 'inlay_jobs'::regclass"
+                                            + " and database = (select oid from pg_database where datname = current_database())")
+                            .next());
 
             assertThatExceptionOfType(StoreException.class)
                     .isThrownBy(() -> Mono.fromFuture(deletion).block(Calls.TIMEOUT))

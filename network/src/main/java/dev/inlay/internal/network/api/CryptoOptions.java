@@ -18,12 +18,11 @@ public final class CryptoOptions {
     /** @throws InlayException if an algorithm is unknown */
     public static EncryptOptions of(
             String keyName, String algorithm, String cipher, String decryptionKeyName, boolean omitsKeyName) {
-        KeyWrapAlgorithm wrapping =
-                switch (algorithm.toUpperCase(Locale.ROOT)) {
-                    case "AES" -> KeyWrapAlgorithm.A256KW;
-                    case "RSA" -> KeyWrapAlgorithm.RSA_OAEP_256;
-                    default -> find("Algorithm", algorithm, KeyWrapAlgorithm.values(), KeyWrapAlgorithm::standardName);
-                };
+        KeyWrapAlgorithm wrapping = switch (algorithm.toUpperCase(Locale.ROOT)) {
+            case "AES" -> KeyWrapAlgorithm.A256KW;
+            case "RSA" -> KeyWrapAlgorithm.RSA_OAEP_256;
+            default -> find("Algorithm", algorithm, KeyWrapAlgorithm.values(), KeyWrapAlgorithm::standardName);
+        };
         EncryptOptions options = EncryptOptions.of(keyName, wrapping);
         if (!cipher.isEmpty()) {
             options = options.withCipher(find("Cipher", cipher, DataCipher.values(), DataCipher::standardName));

@@ -1,9 +1,9 @@
 package dev.inlay.internal.network.invoke;
 
-import dev.inlay.internal.component.ComponentResources;
 import dev.inlay.component.Fault;
 import dev.inlay.component.MetadataItem;
 import dev.inlay.component.ResourceSource;
+import dev.inlay.internal.component.ComponentResources;
 import dev.inlay.internal.component.ManifestFields;
 import dev.inlay.internal.component.Resource;
 import dev.inlay.internal.component.ResourceValueResolver;
@@ -58,7 +58,8 @@ record HttpEndpointManifest(
                 resource.name(),
                 baseUrl(spec),
                 spec.items("headers").stream()
-                        .map(header -> ComponentResources.readItem(header.requiredText("name", "Accept-Language"), header))
+                        .map(header ->
+                                ComponentResources.readItem(header.requiredText("name", "Accept-Language"), header))
                         .toList(),
                 List.of(ROOT_CA, CERTIFICATE, PRIVATE_KEY).stream()
                         .filter(tls::has)

@@ -68,7 +68,8 @@ final class InvocationDispatcher {
             InvokeRequest normalized = request.withMethod(path).withVerb(verbOf(request));
             Policy policy = policies.forApp(callee.appId(), path.decoded());
             return telemetry.observeClientCall(
-                    normalized, traced -> bufferSmallBody(traced, policy).flatMap(ready -> {
+                    normalized,
+                    traced -> bufferSmallBody(traced, policy).flatMap(ready -> {
                         if (endpoint != null) {
                             InvokeRequest outside = ready.withHeaders(CallerHeaders.removeFrom(ready.headers()));
                             return execute(policy, () -> endpoint.invoke(outside), ready);

@@ -175,9 +175,11 @@ final class VersionedSession implements PlacementSession {
 
     private void follow(Assignment assignment) {
         Map<String, Map<String, String>> appIds = new HashMap<>();
-        assignment.getHostsList().forEach(host -> host.getActorTypesList()
-                .forEach(type ->
-                        appIds.computeIfAbsent(type, first -> new HashMap<>()).put(host.getName(), host.getAppId())));
+        assignment
+                .getHostsList()
+                .forEach(host -> host.getActorTypesList()
+                        .forEach(type -> appIds.computeIfAbsent(type, first -> new HashMap<>())
+                                .put(host.getName(), host.getAppId())));
         tables = member.tables(appIds, assignment.getReplicationFactor());
         held = HeldActorRules.of(
                 assignment.getHeldActorsList(), HostTables.pointsPerHost(assignment.getReplicationFactor()));

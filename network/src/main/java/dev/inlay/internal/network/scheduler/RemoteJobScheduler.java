@@ -208,20 +208,21 @@ public final class RemoteJobScheduler implements JobScheduler {
 
     private <T> Mono<T> limited(Mono<T> call) {
         return call.timeout(TIMEOUT, time.scheduler())
-                .onErrorMap(TimeoutException.class, late -> Status.UNAVAILABLE
-                        .withDescription("no scheduler has responded within " + TIMEOUT.toSeconds() + " s")
-                        .asRuntimeException())
+                .onErrorMap(
+                        TimeoutException.class,
+                        late -> Status.UNAVAILABLE
+                                .withDescription("no scheduler has responded within " + TIMEOUT.toSeconds() + " s")
+                                .asRuntimeException())
                 .onErrorMap(error -> !(error instanceof JobSchedulerException), RemoteJobScheduler::failure);
     }
 
     private static JobSchedulerException failure(Throwable error) {
-        Reason reason =
-                switch (Status.fromThrowable(error).getCode()) {
-                    case INVALID_ARGUMENT -> Reason.INVALID;
-                    case ALREADY_EXISTS -> Reason.EXISTS;
-                    case UNAVAILABLE, CANCELLED, DEADLINE_EXCEEDED -> Reason.UNAVAILABLE;
-                    default -> Reason.FAILED;
-                };
+        Reason reason = switch (Status.fromThrowable(error).getCode()) {
+            case INVALID_ARGUMENT -> Reason.INVALID;
+            case ALREADY_EXISTS -> Reason.EXISTS;
+            case UNAVAILABLE, CANCELLED, DEADLINE_EXCEEDED -> Reason.UNAVAILABLE;
+            default -> Reason.FAILED;
+        };
         return new JobSchedulerException(reason, GoStatus.text(error), error);
     }
 

@@ -30,9 +30,10 @@ final class RuleSets {
     /** Skips a rule set that cannot be parsed, so that one faulty instance does not hide the rules of the others. */
     static Map<String, Set<String>> union(Stream<ByteString> ruleSets) {
         Map<String, Set<String>> union = new HashMap<>();
-        ruleSets.distinct().flatMap(ruleSet -> topics(ruleSet).stream()).forEach(topic -> union.computeIfAbsent(
-                        topic.getKey(), first -> new HashSet<>())
-                .addAll(topic.getMatchesList()));
+        ruleSets.distinct()
+                .flatMap(ruleSet -> topics(ruleSet).stream())
+                .forEach(topic -> union.computeIfAbsent(topic.getKey(), first -> new HashSet<>())
+                        .addAll(topic.getMatchesList()));
         return union;
     }
 

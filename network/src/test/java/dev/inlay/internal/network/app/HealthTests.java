@@ -170,8 +170,9 @@ class HealthTests {
         StepVerifier.create(call)
                 .expectErrorSatisfies(error -> assertThat(error)
                         .hasMessage("app is not in a healthy state")
-                        .isInstanceOfSatisfying(InlayException.class, rejected -> assertThat(rejected.code())
-                                .isEqualTo(InvokeError.APP_UNHEALTHY)))
+                        .isInstanceOfSatisfying(
+                                InlayException.class,
+                                rejected -> assertThat(rejected.code()).isEqualTo(InvokeError.APP_UNHEALTHY)))
                 .verify(Duration.ofSeconds(5));
         assertThat(calls).hasValue(0);
         start();

@@ -184,9 +184,10 @@ class HttpAppChannelTests {
     void aResponseCanHaveLongHeaders(AppOptions.Protocol protocol) {
         HttpProtocol serverProtocol = protocol == AppOptions.Protocol.H2C ? HttpProtocol.H2C : HttpProtocol.HTTP11;
         String policy = "x".repeat(60 << 10);
-        int port = serve(server -> server.protocol(serverProtocol), (request, response) -> response.header(
-                        "content-security-policy", policy)
-                .send());
+        int port = serve(
+                server -> server.protocol(serverProtocol),
+                (request, response) ->
+                        response.header("content-security-policy", policy).send());
 
         InvokeResponse response =
                 response(connect(port, protocol, null, null).channel(), new InvokeRequest("orders", "GET", "a"));
@@ -218,8 +219,9 @@ class HttpAppChannelTests {
         AppChannel channel = connect(port, AppOptions.Protocol.HTTP, null, null).channel();
         StepVerifier.create(channel.invoke(order()))
                 .expectErrorSatisfies(error -> assertThat(error)
-                        .isInstanceOfSatisfying(InlayException.class, failure -> assertThat(failure.code())
-                                .isEqualTo(InvokeError.FAILED))
+                        .isInstanceOfSatisfying(
+                                InlayException.class,
+                                failure -> assertThat(failure.code()).isEqualTo(InvokeError.FAILED))
                         .hasMessageStartingWith("application orders at http://127.0.0.1:" + port)
                         .hasMessageContaining("Connection refused")
                         .message()

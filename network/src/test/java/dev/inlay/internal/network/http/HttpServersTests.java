@@ -25,8 +25,10 @@ class HttpServersTests {
         DisposableServer server = HttpServers.create()
                 .host("127.0.0.1")
                 .route(routes -> routes.get("/at-once", (request, response) -> response.send())
-                        .get("/later", (request, response) -> Mono.defer(response::send)
-                                .subscribeOn(Schedulers.parallel())))
+                        .get(
+                                "/later",
+                                (request, response) ->
+                                        Mono.defer(response::send).subscribeOn(Schedulers.parallel())))
                 .bindNow(LIMIT);
         try (Socket socket = new Socket(InetAddress.getByName("127.0.0.1"), server.port())) {
             socket.setSoTimeout((int) LIMIT.toMillis());

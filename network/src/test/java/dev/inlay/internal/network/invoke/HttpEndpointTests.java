@@ -113,9 +113,9 @@ class HttpEndpointTests {
     @Test
     void aResponseCanHaveHeadersAsLongAsThoseOfAnApplication() {
         String policy = "x".repeat(60 << 10);
-        int port = serve(
-                HttpServer.create().handle((request, response) -> response.header("content-security-policy", policy)
-                        .sendString(Mono.just("ok"))));
+        int port = serve(HttpServer.create()
+                .handle((request, response) ->
+                        response.header("content-security-policy", policy).sendString(Mono.just("ok"))));
 
         InvokeResponse response = exchange(request("http://127.0.0.1:" + port, "GET", "", ""));
 
@@ -125,9 +125,11 @@ class HttpEndpointTests {
 
     @Test
     void errorsAndRedirectsAreReturnedUnchanged() {
-        int port = serve(HttpServer.create().route(routes -> routes.get(
-                        "/moved", (request, response) -> response.sendRedirect("/elsewhere"))
-                .get("/teapot", (request, response) -> response.status(418).sendString(Mono.just("short and stout")))));
+        int port = serve(HttpServer.create()
+                .route(routes -> routes.get("/moved", (request, response) -> response.sendRedirect("/elsewhere"))
+                        .get(
+                                "/teapot",
+                                (request, response) -> response.status(418).sendString(Mono.just("short and stout")))));
         String url = "http://127.0.0.1:" + port;
 
         InvokeResponse moved = exchange(request(url, "GET", "moved", ""));

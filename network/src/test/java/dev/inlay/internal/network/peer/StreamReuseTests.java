@@ -94,9 +94,10 @@ class StreamReuseTests extends StreamReuseFixture {
 
         assertThat(denied.httpStatus()).isEqualTo(403);
         assertThat(caller.ownStreams).hasValue(2);
-        assertThat(executed).singleElement().satisfies(request -> assertThat(
-                        request.headers().all("dapr-caller-app-id"))
-                .containsExactly("web"));
+        assertThat(executed)
+                .singleElement()
+                .satisfies(request ->
+                        assertThat(request.headers().all("dapr-caller-app-id")).containsExactly("web"));
     }
 
     @Test

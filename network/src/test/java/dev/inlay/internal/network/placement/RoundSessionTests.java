@@ -42,8 +42,9 @@ class RoundSessionTests {
                     Set<String> types = hosted;
                     if (Thread.currentThread() == reporter) {
                         other[0].start();
-                        await().atMost(LIMIT).until(() -> EnumSet.of(Thread.State.BLOCKED, Thread.State.TERMINATED)
-                                .contains(other[0].getState()));
+                        await().atMost(LIMIT)
+                                .until(() -> EnumSet.of(Thread.State.BLOCKED, Thread.State.TERMINATED)
+                                        .contains(other[0].getState()));
                     }
                     return types;
                 },

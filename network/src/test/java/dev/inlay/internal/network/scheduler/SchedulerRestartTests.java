@@ -58,7 +58,8 @@ class SchedulerRestartTests {
                 TimeSource.system());
         try {
             scheduler.start();
-            JobSpec job = new JobSpec(new JobKey(JobTarget.APPLICATION, "report"), null, "1h", null, null, JobData.NONE, null);
+            JobSpec job = new JobSpec(
+                    new JobKey(JobTarget.APPLICATION, "report"), null, "1h", null, null, JobData.NONE, null);
 
             assertThat(scheduler
                             .schedule(job, false)

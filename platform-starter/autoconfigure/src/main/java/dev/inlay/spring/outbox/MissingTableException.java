@@ -11,7 +11,7 @@ public final class MissingTableException extends RuntimeException {
 
     private static final long serialVersionUID = 1L;
 
-/**
+    /**
      * Creates the exception.
      *
      * @param table the name of the table
@@ -26,7 +26,7 @@ public final class MissingTableException extends RuntimeException {
                 cause);
     }
 
-/**
+    /**
      * Creates the exception.
      *
      * @param missing the exception for another table
@@ -40,7 +40,7 @@ public final class MissingTableException extends RuntimeException {
         super(message, cause);
     }
 
-/**
+    /**
      * Creates the exception for a table of the application that has the name of one of Inlay.
      *
      * @param table the name of the table

@@ -86,13 +86,13 @@ public final class TestTasks {
         log.forgetCalls();
     }
 
-/** Prepares the bean for a test. Inlay calls this method. */
+    /** Prepares the bean for a test. Inlay calls this method. */
     public void beginTest() {
         clear();
         keys.beginTest();
     }
 
-/** Deletes the tasks that a test has held. Inlay calls this method. */
+    /** Deletes the tasks that a test has held. Inlay calls this method. */
     public void endTest() {
         keys.endTest();
         deleteHeld();

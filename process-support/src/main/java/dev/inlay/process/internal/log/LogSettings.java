@@ -1,6 +1,5 @@
 package dev.inlay.process.internal.log;
 
-
 /**
  * The settings of the log.
  *

@@ -167,9 +167,12 @@ class LogLinesTests {
         new ScopedLogger("dev.inlay.InlayRuntime", output)
                 .warn("port {} is taken", 5, new IllegalStateException("boom"));
 
-        assertThat(lineWithoutTime().lines()).singleElement().satisfies(line -> assertThat(line)
-                .startsWith("level=warning msg=\"port 5 is taken\" app_id=a error=\"java.lang.IllegalStateException:"
-                        + " boom\\n\\tat dev.inlay."));
+        assertThat(lineWithoutTime().lines())
+                .singleElement()
+                .satisfies(line -> assertThat(line)
+                        .startsWith(
+                                "level=warning msg=\"port 5 is taken\" app_id=a error=\"java.lang.IllegalStateException:"
+                                        + " boom\\n\\tat dev.inlay."));
     }
 
     @Test

@@ -66,7 +66,8 @@ record ActorResponses(JsonCodec codec) {
             error.put(ActorFailures.STATUS_REASON, shortened(status.reason(), MAX_REASON_LENGTH));
         }
         return new IllegalStateException(
-                ActorFailures.RESPONSE_TEXT + "(500) " + new String(codec.encode(error), StandardCharsets.UTF_8), reason);
+                ActorFailures.RESPONSE_TEXT + "(500) " + new String(codec.encode(error), StandardCharsets.UTF_8),
+                reason);
     }
 
     private static String shortened(String text, int maxLength) {

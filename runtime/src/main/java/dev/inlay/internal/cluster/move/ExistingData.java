@@ -28,15 +28,16 @@ record ExistingData(Marks marks, long count) {
                 .flatMap(item -> names.apply(item).stream())
                 .map(marks::key)
                 .collect(Collectors.toSet());
-        return marks.present(keys).map(found -> items.stream()
-                .filter(item -> {
-                    boolean isMarked =
-                            names.apply(item).stream().map(marks::key).anyMatch(found::contains);
-                    if (isMarked) {
-                        skipped.accept(item);
-                    }
-                    return !isMarked;
-                })
-                .toList());
+        return marks.present(keys)
+                .map(found -> items.stream()
+                        .filter(item -> {
+                            boolean isMarked =
+                                    names.apply(item).stream().map(marks::key).anyMatch(found::contains);
+                            if (isMarked) {
+                                skipped.accept(item);
+                            }
+                            return !isMarked;
+                        })
+                        .toList());
     }
 }

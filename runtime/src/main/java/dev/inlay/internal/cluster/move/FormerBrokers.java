@@ -37,8 +37,10 @@ record FormerBrokers(MovePlan plan, AppIdentity app, MoveComponents components) 
         return components.with(
                 MessageBroker.class,
                 plan.broker(),
-                target -> components.with(MessageBroker.class, former, from -> new EventCopy(
-                                (BacklogSource) from, (SqlBroker) target, app, isResumed, lock, counts)
-                        .copy()));
+                target -> components.with(
+                        MessageBroker.class,
+                        former,
+                        from -> new EventCopy((BacklogSource) from, (SqlBroker) target, app, isResumed, lock, counts)
+                                .copy()));
     }
 }

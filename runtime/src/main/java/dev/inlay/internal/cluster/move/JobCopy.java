@@ -73,8 +73,10 @@ record JobCopy(List<JobExport> sources, JobImport target, StateKeys keys) {
                 .concatMap(JobExport::documents, 0)
                 .filter(document -> LASTING.stream().anyMatch(document.key()::startsWith))
                 .concatMap(
-                        document -> context.lock().confirm().then(Mono.defer(() -> target.documents()
-                                .write(document.key(), "", document.content(), document.expiry()))),
+                        document -> context.lock()
+                                .confirm()
+                                .then(Mono.defer(() -> target.documents()
+                                        .write(document.key(), "", document.content(), document.expiry()))),
                         0)
                 .then(Mono.defer(() -> SchedulerDocuments.pausesChanged(target.documents())));
     }

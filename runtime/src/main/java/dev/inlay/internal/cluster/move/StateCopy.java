@@ -67,8 +67,9 @@ record StateCopy(StateStore source, boolean isFile, StateStore target, StateKeys
 
     /** The names of what the target has. */
     Flux<String> existing() {
-        return keys.all(target).filter(keys::isData).map(key -> keys.namesOf(key)
-                .get(0));
+        return keys.all(target)
+                .filter(keys::isData)
+                .map(key -> keys.namesOf(key).get(0));
     }
 
     Mono<Void> copy(CopyContext context) {

@@ -89,8 +89,8 @@ record JobDelivery(BlockContext context, JobRegistry handlers, DeclaredJobs decl
             Mono<Void> delivery = job.isRetry() || !scheduler.hasKey(TriggerAttempt.class)
                     ? events.deliverAgain(event)
                     : Mono.error(new IllegalStateException(event.describe()));
-            return delivery.onErrorMap(error -> new OutcomeException(
-                    new TriggerOutcome(TriggerOutcome.Kind.FAILED, ErrorMessages.of(error), new TriggerOutcome.RetryDecision(null))));
+            return delivery.onErrorMap(error -> new OutcomeException(new TriggerOutcome(
+                    TriggerOutcome.Kind.FAILED, ErrorMessages.of(error), new TriggerOutcome.RetryDecision(null))));
         });
     }
 
@@ -203,7 +203,9 @@ record JobDelivery(BlockContext context, JobRegistry handlers, DeclaredJobs decl
         return Mono.error(
                 hasRoute
                         ? new OutcomeException(new TriggerOutcome(
-                                TriggerOutcome.Kind.FAILED, TriggerOutcome.NOT_FOUND.reason(), new TriggerOutcome.RetryDecision(null)))
+                                TriggerOutcome.Kind.FAILED,
+                                TriggerOutcome.NOT_FOUND.reason(),
+                                new TriggerOutcome.RetryDecision(null)))
                         : new JobNotFoundException());
     }
 

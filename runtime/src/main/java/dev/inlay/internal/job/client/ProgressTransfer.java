@@ -141,7 +141,10 @@ final class ProgressTransfer {
      * @param all the dormant schedules, which may have been read a moment ago
      */
     Mono<Void> resume(
-            JobSpec declared, List<String> formerNames, Mono<List<DormantSchedule>> all, Function<JobSpec, Mono<Void>> create) {
+            JobSpec declared,
+            List<String> formerNames,
+            Mono<List<DormantSchedule>> all,
+            Function<JobSpec, Mono<Void>> create) {
         String name = declared.key().name();
         return Flux.just(name)
                 .concatWith(Flux.fromIterable(formerNames))

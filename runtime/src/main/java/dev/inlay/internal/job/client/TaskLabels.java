@@ -1,10 +1,10 @@
 package dev.inlay.internal.job.client;
 
-import dev.inlay.internal.support.StoredLabels;
 import dev.inlay.internal.job.control.TaskText;
 import dev.inlay.internal.job.model.DataTypes;
 import dev.inlay.internal.job.model.TaskNames;
 import dev.inlay.internal.job.run.JobRegistry;
+import dev.inlay.internal.support.StoredLabels;
 import dev.inlay.job.TaskOptions;
 
 /** Stores what a search finds a new task by. */

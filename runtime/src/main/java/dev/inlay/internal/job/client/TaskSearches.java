@@ -95,9 +95,10 @@ record TaskSearches(JobRegistry registry, Contracts contracts) {
                 query.method().isEmpty() && registry.methodNames().contains(registry.currentName(query.text()));
         String method = namesMethod ? query.text() : query.method();
         Map<String, String> methodsOfJobs = new HashMap<>();
-        registry.definitions().forEach(each -> each.jobs().stream()
-                .flatMap(job -> registry.allNamesOf(job).stream())
-                .forEach(job -> methodsOfJobs.put(job, each.name())));
+        registry.definitions()
+                .forEach(each -> each.jobs().stream()
+                        .flatMap(job -> registry.allNamesOf(job).stream())
+                        .forEach(job -> methodsOfJobs.put(job, each.name())));
         return new TaskFilter(
                 query.state(),
                 method.isEmpty() ? List.of() : registry.allNamesOf(method),

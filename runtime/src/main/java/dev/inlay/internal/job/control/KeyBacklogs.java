@@ -32,11 +32,13 @@ public record KeyBacklogs(List<Backlog> keys, boolean isComplete) {
             return count(store, target, TaskNames.concurrencyKey(query.key()))
                     .map(waiting -> new KeyBacklogs(List.of(new Backlog(query.key(), waiting)), true));
         }
-        return store.jobs().parkedKeys(target, "", MAX_KEYS + 1).flatMap(keys -> Flux.fromIterable(keys)
-                .take(MAX_KEYS)
-                .concatMap(key -> count(store, target, key).map(waiting -> new Backlog(key, waiting)))
-                .collectList()
-                .map(backlogs -> new KeyBacklogs(backlogs, keys.size() <= MAX_KEYS)));
+        return store.jobs()
+                .parkedKeys(target, "", MAX_KEYS + 1)
+                .flatMap(keys -> Flux.fromIterable(keys)
+                        .take(MAX_KEYS)
+                        .concatMap(key -> count(store, target, key).map(waiting -> new Backlog(key, waiting)))
+                        .collectList()
+                        .map(backlogs -> new KeyBacklogs(backlogs, keys.size() <= MAX_KEYS)));
     }
 
     private static Mono<Long> count(ApplicationStore store, String methodTarget, String storedKey) {

@@ -34,10 +34,11 @@ final class PausedNames {
                 .flatMap(job -> store.jobs()
                         .reschedule(job.trigger(), job.trigger().progress().due()))
                 .doOnNext(done -> store.wake().run());
-        return has(store, name).delayUntil(wasPaused -> store.documents()
-                .delete(KeyRange.only(store.key(SchedulerDocuments.PAUSED, name)))
-                .then(announce(store))
-                .then(undoDeferral));
+        return has(store, name)
+                .delayUntil(wasPaused -> store.documents()
+                        .delete(KeyRange.only(store.key(SchedulerDocuments.PAUSED, name)))
+                        .then(announce(store))
+                        .then(undoDeferral));
     }
 
     /** A longer back-off goes on. */

@@ -44,8 +44,10 @@ public record StartRate(String method, Duration interval, String asker, boolean 
 
     Mono<Grant> take(ApplicationStore store) {
         String key = store.key(SchedulerDocuments.RATE, method);
-        return SchedulerDocuments.untilWritten(
-                store.documents().get(key).defaultIfEmpty("").flatMap(stored -> {
+        return SchedulerDocuments.untilWritten(store.documents()
+                .get(key)
+                .defaultIfEmpty("")
+                .flatMap(stored -> {
                     Instant now = store.time().now();
                     Granted before = stored.isEmpty()
                             ? new Granted(now.minus(spacing()), null)

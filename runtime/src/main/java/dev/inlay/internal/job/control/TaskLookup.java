@@ -1,12 +1,12 @@
 package dev.inlay.internal.job.control;
 
-import dev.inlay.internal.support.StoredLabels;
 import dev.inlay.internal.job.model.KeyRange;
 import dev.inlay.internal.job.model.SearchTags;
 import dev.inlay.internal.job.model.TaskNames;
 import dev.inlay.internal.job.store.FailedJobs;
 import dev.inlay.internal.job.store.JobListing;
 import dev.inlay.internal.job.store.QueueNames;
+import dev.inlay.internal.support.StoredLabels;
 import java.util.List;
 import java.util.stream.Stream;
 import reactor.core.publisher.Flux;
@@ -60,10 +60,12 @@ record TaskLookup(ApplicationStore store) {
         String text = filter.text().strip();
         String tag = SearchTags.of(StoredLabels.of(text));
         List<String> tags = List.of(tag, SearchTags.ofMainWord(text));
-        Flux<String> ofTasks = methods().filter(filter::hasMethod).concatMapIterable(method -> Stream.concat(
-                        Stream.of(TaskNames.of(method, filter.text())),
-                        tags.stream().map(each -> TaskNames.withTag(method, each)))
-                .toList());
+        Flux<String> ofTasks = methods()
+                .filter(filter::hasMethod)
+                .concatMapIterable(method -> Stream.concat(
+                                Stream.of(TaskNames.of(method, filter.text())),
+                                tags.stream().map(each -> TaskNames.withTag(method, each)))
+                        .toList());
         Flux<String> waiting = ofTasks.concatWith(isName(text) ? Mono.just(text) : Mono.empty())
                 .map(name -> store.keyPrefix() + name);
         Flux<String> failed = Flux.fromIterable(tags)

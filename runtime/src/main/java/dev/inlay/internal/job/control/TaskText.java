@@ -29,7 +29,6 @@ public record TaskText(
 
     public static final TaskText NONE = new TaskText(null, null, null);
 
-
     /** Larger arguments would use up the history. */
     private static final int MAX_KEPT_ARGUMENTS = 256;
 

@@ -154,7 +154,12 @@ public final class ExtraFields {
         }
         return result.getUnknownFields().hasField(UNDELIVERED)
                 ? TriggerOutcome.undelivered(reasonOf(result))
-                : new TriggerOutcome(TriggerOutcome.Kind.FAILED, reasonOf(result), null, textOf(result, STACK_TRACE), taskOf(result));
+                : new TriggerOutcome(
+                        TriggerOutcome.Kind.FAILED,
+                        reasonOf(result),
+                        null,
+                        textOf(result, STACK_TRACE),
+                        taskOf(result));
     }
 
     private static TriggerOutcome.@Nullable FailedTask taskOf(WatchJobsRequestResult result) {

@@ -246,10 +246,12 @@ public final class ActiveRun implements JobContext {
                 return Mono.never();
             }
             if (aborted.isShutdown() && wasCutOff() && canBeFollowed()) {
-                return Mono.error(new OutcomeException(TriggerOutcome.returned(new TriggerOutcome.FailedTask(job.stored(), false))));
+                return Mono.error(new OutcomeException(
+                        TriggerOutcome.returned(new TriggerOutcome.FailedTask(job.stored(), false))));
             }
             // After a failure of its own, the job gets a delay, because this instance may still be claiming.
-            return Mono.error(wasCutOff() ? new OutcomeException(TriggerOutcome.RETURNED) : new UndeliveredException(aborted));
+            return Mono.error(
+                    wasCutOff() ? new OutcomeException(TriggerOutcome.RETURNED) : new UndeliveredException(aborted));
         } else if (error instanceof UndeliveredException) {
             started = null;
         } else {

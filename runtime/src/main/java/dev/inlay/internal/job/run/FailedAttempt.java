@@ -60,12 +60,18 @@ record FailedAttempt(ActiveRun run, byte[] arguments, Throwable failure, JobPoli
                         .onErrorReturn(Follower.NONE);
     }
 
-    private TriggerOutcome outcome(TriggerOutcome.@Nullable RetryDecision retry, Follower follower, boolean isDisplaced) {
+    private TriggerOutcome outcome(
+            TriggerOutcome.@Nullable RetryDecision retry, Follower follower, boolean isDisplaced) {
         JobData data = run.job().stored();
         boolean mayBeDisplaced = follower == Follower.NONE && run.canBeFollowed();
-        TriggerOutcome.FailedTask task = isDisplaced || mayBeDisplaced ? new TriggerOutcome.FailedTask(data, isDisplaced) : null;
+        TriggerOutcome.FailedTask task =
+                isDisplaced || mayBeDisplaced ? new TriggerOutcome.FailedTask(data, isDisplaced) : null;
         boolean mayBeLast = retry == null || isLast(retry) || task != null;
         return new TriggerOutcome(
-                TriggerOutcome.Kind.FAILED, FailureText.summary(failure), retry, mayBeLast ? run.traceOf(failure) : "", task);
+                TriggerOutcome.Kind.FAILED,
+                FailureText.summary(failure),
+                retry,
+                mayBeLast ? run.traceOf(failure) : "",
+                task);
     }
 }

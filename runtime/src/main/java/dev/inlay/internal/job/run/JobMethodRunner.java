@@ -161,7 +161,8 @@ public final class JobMethodRunner {
         return Mono.defer(() -> !isControlled && time.since(arrived).compareTo(MAX_UNCHECKED_WAIT) < 0
                 ? Mono.empty()
                 : registry.control(ControlCall.MAY_START, trigger)
-                        .flatMap(may -> may ? Mono.empty() : Mono.error(new OutcomeException(TriggerOutcome.RETURNED))));
+                        .flatMap(
+                                may -> may ? Mono.empty() : Mono.error(new OutcomeException(TriggerOutcome.RETURNED))));
     }
 
     private Mono<Void> invoke(ActiveRun run, byte[] data) {

@@ -52,7 +52,8 @@ public record JobPolicy(
         }
         return attempts == 0
                 ? null
-                : new TriggerOutcome.RetryDecision(attempt < attempts ? Jitter.shorten(backoff.after(attempt), JITTER) : null);
+                : new TriggerOutcome.RetryDecision(
+                        attempt < attempts ? Jitter.shorten(backoff.after(attempt), JITTER) : null);
     }
 
     /** The nearest failure policy, for a scheduler that does not let the method decide. */

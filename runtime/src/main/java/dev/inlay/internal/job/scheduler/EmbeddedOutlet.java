@@ -75,7 +75,8 @@ final class EmbeddedOutlet implements Outlet {
                         ? context
                         : context.put(TriggerAttempt.class, trigger.attempt()).put(TriggerClaim.class, claim))
                 .subscribeOn(time.detachedScheduler())
-                .map(accepted -> accepted ? TriggerOutcome.SUCCEEDED : TriggerOutcome.undelivered("the instance is stopping"))
+                .map(accepted ->
+                        accepted ? TriggerOutcome.SUCCEEDED : TriggerOutcome.undelivered("the instance is stopping"))
                 .onErrorResume(error -> Mono.just(failed(key, TriggerOutcome.of(error))))
                 .subscribe(outcome -> ended(delivery, claim.isCompleted() ? TriggerOutcome.COMMITTED : outcome));
     }

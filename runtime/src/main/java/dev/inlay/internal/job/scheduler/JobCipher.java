@@ -59,7 +59,8 @@ record JobCipher(Keyring keys) {
     }
 
     private static JobSpec withData(JobSpec job, JobData data) {
-        return new JobSpec(job.key(), job.schedule(), job.dueTime(), job.ttl(), job.repeats(), data, job.failurePolicy());
+        return new JobSpec(
+                job.key(), job.schedule(), job.dueTime(), job.ttl(), job.repeats(), data, job.failurePolicy());
     }
 
     TriggerOutcome encrypt(TriggerOutcome failure) {

@@ -57,7 +57,8 @@ public final class LocalJobScheduler extends StoreJobScheduler {
     }
 
     /** @param zone the time zone of cron expressions that do not name one */
-    public static LocalJobScheduler of(ActorStore store, AppIdentity app, TimeSource time, ZoneId zone, LocalLimits limits) {
+    public static LocalJobScheduler of(
+            ActorStore store, AppIdentity app, TimeSource time, ZoneId zone, LocalLimits limits) {
         return of(store, Mono.empty(), app, time, zone, limits);
     }
 

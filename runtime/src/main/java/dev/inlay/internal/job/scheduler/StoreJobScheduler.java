@@ -223,10 +223,11 @@ public abstract class StoreJobScheduler implements JobScheduler, MethodOffer.Rec
 
     @Override
     public Mono<List<String>> names(JobTarget target, String namePrefix, String after, int limit) {
-        return call(jobs -> jobs.scan(prefix(target) + after, limit)).map(found -> found.stream()
-                .filter(job -> job.key().startsWith(prefix(target) + namePrefix))
-                .map(Trigger::name)
-                .toList());
+        return call(jobs -> jobs.scan(prefix(target) + after, limit))
+                .map(found -> found.stream()
+                        .filter(job -> job.key().startsWith(prefix(target) + namePrefix))
+                        .map(Trigger::name)
+                        .toList());
     }
 
     @Override

@@ -96,9 +96,10 @@ final class ConcurrencyKeys {
                 return Mono.just(new Claimed(List.of(), run, false));
             }
             int wanted = limit + Math.max(method.takenKeys, own.size());
-            return nextKeys(method, wanted).flatMap(keys -> reserve(
-                            method, run, own, running -> KeyTurns.of(keys, running, limitPerKey, limit))
-                    .flatMap(turns -> claim(method, run, turns, keys.size() == wanted)));
+            return nextKeys(method, wanted)
+                    .flatMap(keys -> reserve(
+                                    method, run, own, running -> KeyTurns.of(keys, running, limitPerKey, limit))
+                            .flatMap(turns -> claim(method, run, turns, keys.size() == wanted)));
         });
         // Without an answer, no task of another method would be claimed either.
         return unreadable.recover(
@@ -177,9 +178,10 @@ final class ConcurrencyKeys {
             return Mono.fromSupplier(() -> choose.apply(own));
         }
         String key = SchedulerDocuments.KEYS + method.target;
-        Mono<KeyTurns> attempt = store.documents().get(key).defaultIfEmpty("").flatMap(stored -> others(
-                        key, stored, run)
-                .flatMap(holders -> {
+        Mono<KeyTurns> attempt = store.documents()
+                .get(key)
+                .defaultIfEmpty("")
+                .flatMap(stored -> others(key, stored, run).flatMap(holders -> {
                     Map<String, Integer> running = sum(Stream.concat(Stream.of(own), holders.values().stream()));
                     KeyTurns turns = choose.apply(running);
                     Map<String, Integer> reserved = sum(Stream.of(own, turns.granted()));

@@ -113,8 +113,10 @@ final class ConcurrencyPermits {
 
     /** Stores an absolute number, so it can be repeated after a lost reply. */
     private Mono<Integer> write(String key, long own, int wanted, int limit) {
-        return SchedulerDocuments.untilWritten(
-                store.documents().get(key).defaultIfEmpty("").flatMap(stored -> {
+        return SchedulerDocuments.untilWritten(store.documents()
+                .get(key)
+                .defaultIfEmpty("")
+                .flatMap(stored -> {
                     Map<Long, Integer> next = new TreeMap<>(
                             stored.isEmpty()
                                     ? Map.of()

@@ -33,7 +33,11 @@ final class MethodQueues {
 
     /** @param claim asks for a claim for a target, which calls {@link #beginClaim} in its turn */
     MethodQueues(
-            TriggerDispatcher dispatcher, Pauses pauses, ConcurrencyPermits permits, TimeSource time, Consumer<String> claim) {
+            TriggerDispatcher dispatcher,
+            Pauses pauses,
+            ConcurrencyPermits permits,
+            TimeSource time,
+            Consumer<String> claim) {
         this.dispatcher = dispatcher;
         this.pauses = pauses;
         this.permits = permits;
@@ -48,7 +52,8 @@ final class MethodQueues {
             subscription.methods().forEach((target, offer) -> {
                 offers.computeIfAbsent(target, absent -> new ArrayList<>()).add(offer);
                 queues.computeIfAbsent(target, absent -> new MethodQueue());
-                JobNameTable<String> ofApp = next.computeIfAbsent(JobKeys.appOf(target), absent -> new JobNameTable<>());
+                JobNameTable<String> ofApp =
+                        next.computeIfAbsent(JobKeys.appOf(target), absent -> new JobNameTable<>());
                 offer.jobs().forEach(pattern -> ofApp.putForPattern(pattern, target));
             });
         }

@@ -36,7 +36,8 @@ final class RemovedMethods {
     private final Map<String, Instant> nextChecks = new HashMap<>();
     private boolean isOnlyReplica;
 
-    RemovedMethods(JobStore store, TriggerDispatcher dispatcher, MethodQueues methods, LoopThread thread, TimeSource time) {
+    RemovedMethods(
+            JobStore store, TriggerDispatcher dispatcher, MethodQueues methods, LoopThread thread, TimeSource time) {
         this.store = store;
         this.dispatcher = dispatcher;
         this.methods = methods;

@@ -21,7 +21,12 @@ final class SendQueues {
     private final Map<Long, SendQueue> byStream = new HashMap<>();
 
     /** @param sentBytes the memory for data that are being sent */
-    SendQueues(JobStore store, TriggerDispatcher dispatcher, LoopThread thread, long sentBytes, Consumer<TriggerDelivery> drop) {
+    SendQueues(
+            JobStore store,
+            TriggerDispatcher dispatcher,
+            LoopThread thread,
+            long sentBytes,
+            Consumer<TriggerDelivery> drop) {
         this.store = store;
         this.dispatcher = dispatcher;
         this.thread = thread;

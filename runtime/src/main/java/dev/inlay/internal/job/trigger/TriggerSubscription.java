@@ -16,7 +16,8 @@ import java.util.Set;
  * @param instance the same random number for all streams of one instance; 0 if that is not known
  * @param methods the job methods of the instance, by their targets
  */
-public record TriggerSubscription(Set<String> targets, List<Limit> limits, long instance, Map<String, MethodOffer> methods) {
+public record TriggerSubscription(
+        Set<String> targets, List<Limit> limits, long instance, Map<String, MethodOffer> methods) {
 
     public TriggerSubscription {
         targets = Set.copyOf(targets);

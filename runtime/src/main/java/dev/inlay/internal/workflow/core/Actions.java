@@ -139,7 +139,8 @@ final class Actions {
         };
     }
 
-    private static ChildWorkflowInstanceCreatedEvent.Builder child(int id, CreateChildWorkflowAction action, WorkflowGeneration run) {
+    private static ChildWorkflowInstanceCreatedEvent.Builder child(
+            int id, CreateChildWorkflowAction action, WorkflowGeneration run) {
         ChildWorkflowInstanceCreatedEvent.Builder event = ChildWorkflowInstanceCreatedEvent.newBuilder()
                 .setName(action.getName())
                 .setInlaySkipsQueue(action.getInlaySkipsQueue())

@@ -1,11 +1,11 @@
 package dev.inlay.internal.workflow.core;
 
-import dev.inlay.workflow.StartOptions;
 import dev.inlay.protocol.internal.workflow.HistoryEvent;
 import dev.inlay.protocol.internal.workflow.QueueRequest;
 import dev.inlay.protocol.internal.workflow.QueueReservation;
 import dev.inlay.protocol.internal.workflow.QueueState;
 import dev.inlay.protocol.internal.workflow.Ticket;
+import dev.inlay.workflow.StartOptions;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
@@ -98,10 +98,12 @@ public final class QueueChange {
         Ticket ticket = request.getTicket();
         if (holds(ticket) || reservations.containsKey(ticket.getId())) {
             // Its sender is still there, and a resumed retry relies on the place.
-            reservations.computeIfPresent(ticket.getId(), (id, known) -> known.toBuilder()
-                    .clearAge()
-                    .setSender(known.getSender() == request.getSender() ? known.getSender() : SEVERAL_SENDERS)
-                    .build());
+            reservations.computeIfPresent(
+                    ticket.getId(),
+                    (id, known) -> known.toBuilder()
+                            .clearAge()
+                            .setSender(known.getSender() == request.getSender() ? known.getSender() : SEVERAL_SENDERS)
+                            .build());
             return true;
         } else if (reservations.size() >= MAX_RESERVATIONS) {
             // Unused reservations expire only by checks.
@@ -377,8 +379,8 @@ public final class QueueChange {
             state.clearQuietChecks();
         }
         int checksForAll = Math.max(1, (holders.size() + CHECKED_AT_A_TIME - 1) / CHECKED_AT_A_TIME);
-        return CHECK_INTERVAL.multipliedBy(
-                1L << Math.min(MAX_DOUBLINGS, Math.max(0, state.getQuietChecks() - 1) / checksForAll));
+        return CHECK_INTERVAL.multipliedBy(1L
+                << Math.min(MAX_DOUBLINGS, Math.max(0, state.getQuietChecks() - 1) / checksForAll));
     }
 
     /** A check that may be far off is replaced. */

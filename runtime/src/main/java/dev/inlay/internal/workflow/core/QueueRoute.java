@@ -15,7 +15,6 @@ import org.jspecify.annotations.Nullable;
 public record QueueRoute(
         String queue, @Nullable Gate ofKey, @Nullable Gate shared, int priority) {
 
-
     /** The actor of one semaphore, with its limits. 0 stands for no limit. */
     public record Gate(String id, int concurrency, long intervalMicros) {
 

@@ -173,7 +173,8 @@ public final class Rerun {
         return new WorkflowGeneration(
                 instanceId,
                 commit.generation(),
-                Objects.requireNonNull(StoredInstance.startAmong(commit.appended())).getExecutionStarted());
+                Objects.requireNonNull(StoredInstance.startAmong(commit.appended()))
+                        .getExecutionStarted());
     }
 
     private static WorkflowException invalid(String message) {

@@ -128,7 +128,11 @@ public final class SideEffectPlanner {
     }
 
     private static void addEnd(
-            List<SideEffect> pending, WorkflowGeneration run, HistoryEvent end, boolean isRecursive, Stream<HistoryEvent> open) {
+            List<SideEffect> pending,
+            WorkflowGeneration run,
+            HistoryEvent end,
+            boolean isRecursive,
+            Stream<HistoryEvent> open) {
         open.forEach(task -> {
             if (task.hasTimerCreated()) {
                 pending.add(new SideEffect(Kind.DELETE_TIMER, run, task));

@@ -9,7 +9,8 @@ import java.util.List;
  * @param past a view, which changes with the next commit
  * @param unacknowledged how many events at the end of {@code added} are not stored, so that their senders can still be refused
  */
-public record WorkflowTask(WorkflowGeneration run, List<HistoryEvent> past, List<HistoryEvent> added, int unacknowledged) {
+public record WorkflowTask(
+        WorkflowGeneration run, List<HistoryEvent> past, List<HistoryEvent> added, int unacknowledged) {
 
     /** A workflow task that later commits do not change. */
     public WorkflowTask copy() {

@@ -109,9 +109,10 @@ public final class Indexer {
         Instant start = time.now();
         return open.revisions(List.of(instanceId))
                 .map(revisions -> revisions.getOrDefault(instanceId, WorkflowIndex.ABSENT))
-                .flatMap(expected -> stored.row(instanceId).singleOptional().flatMap(row -> replace(
-                                instanceId, row.orElse(null), expected, start)
-                        .map(revision -> row.isPresent())));
+                .flatMap(expected -> stored.row(instanceId)
+                        .singleOptional()
+                        .flatMap(row -> replace(instanceId, row.orElse(null), expected, start)
+                                .map(revision -> row.isPresent())));
     }
 
     private Mono<Void> writeBatch(List<Write> batch) {

@@ -64,9 +64,13 @@ public final class WorkflowSearch {
 
     /** Empty if the store has no index that can be used. */
     public Mono<Page<WorkflowRow>> findInIndex(WorkflowQuery query) {
-        return pageOf(query, Mono.fromSupplier(query::filter).flatMap(filter -> indexer.index()
-                .use(index -> searches.run(BYTES_OF_A_REQUEST, index.find(filter, query.pageSize() + 1)))
-                .onErrorComplete(IndexUnusableException.class)));
+        return pageOf(
+                query,
+                Mono.fromSupplier(query::filter)
+                        .flatMap(filter -> indexer.index()
+                                .use(index ->
+                                        searches.run(BYTES_OF_A_REQUEST, index.find(filter, query.pageSize() + 1)))
+                                .onErrorComplete(IndexUnusableException.class)));
     }
 
     private static Mono<Page<WorkflowRow>> pageOf(WorkflowQuery query, Mono<List<WorkflowRow>> found) {

@@ -1,6 +1,5 @@
 package dev.inlay.internal.actor.typed;
 
-import dev.inlay.internal.boot.ManagedRuntime;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -20,6 +19,7 @@ import dev.inlay.internal.actor.SharedStateStore;
 import dev.inlay.internal.app.AppChannel;
 import dev.inlay.internal.app.AppHealth;
 import dev.inlay.internal.app.ReminderData;
+import dev.inlay.internal.boot.ManagedRuntime;
 import dev.inlay.internal.boot.RuntimeBuilder;
 import dev.inlay.internal.peer.ActorReminder;
 import dev.inlay.internal.peer.IncomingActorCalls;
@@ -414,7 +414,8 @@ class ActorBlockTests {
 
     @Test
     void aCallWithinItsOwnChainIsAcceptedIfTheTypeIsReentrant() {
-        ManagedRuntime runtime = start("{\"entities\":[\"Cart\"],\"reentrancy\":{\"enabled\":true,\"maxStackDepth\":2}}");
+        ManagedRuntime runtime =
+                start("{\"entities\":[\"Cart\"],\"reentrancy\":{\"enabled\":true,\"maxStackDepth\":2}}");
         RawActorClient actors = runtime.client(RawActorClient.class);
         methods.put("outer", request -> {
             InvokeRequest nested = new InvokeRequest("", "PUT", "inner").withHeaders(request.headers());

@@ -257,8 +257,9 @@ class ActorCallTests {
                     assertThat(new ActorFailures(JsonCodec.standard()).of(ACTOR, "count", failure))
                             .hasMessage(message)
                             .hasCause(peer)
-                            .isInstanceOfSatisfying(InlayException.class, error -> assertThat(error.wireMessage())
-                                    .isEqualTo(remote + reason));
+                            .isInstanceOfSatisfying(
+                                    InlayException.class,
+                                    error -> assertThat(error.wireMessage()).isEqualTo(remote + reason));
                 });
     }
 

@@ -94,8 +94,9 @@ class ActorFutureTests {
                 .failsWithin(LIMIT)
                 .withThrowableThat()
                 .havingCause()
-                .isInstanceOfSatisfying(ActorMethodException.class, failure -> assertThat(failure.errorCode())
-                        .isEqualTo("StackOverflowError"));
+                .isInstanceOfSatisfying(
+                        ActorMethodException.class,
+                        failure -> assertThat(failure.errorCode()).isEqualTo("StackOverflowError"));
         assertThat(actors.state(ACTOR)).isEmpty();
     }
 

@@ -348,7 +348,9 @@ class ReminderEditTests {
         deploy("1h", "12h", "100h");
         visit();
 
-        assertThat(scheduled("bonus")).extracting(JobSpec::dueTime, JobSpec::ttl).containsExactly(hour(37), hour(101));
+        assertThat(scheduled("bonus"))
+                .extracting(JobSpec::dueTime, JobSpec::ttl)
+                .containsExactly(hour(37), hour(101));
     }
 
     @Test

@@ -1,6 +1,5 @@
 package dev.inlay.internal.component.reload;
 
-import dev.inlay.internal.component.ComponentResources;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -11,6 +10,7 @@ import dev.inlay.component.ComponentContext;
 import dev.inlay.component.ComponentFactory;
 import dev.inlay.component.MetadataField;
 import dev.inlay.internal.component.ComponentRegistry;
+import dev.inlay.internal.component.ComponentResources;
 import dev.inlay.internal.component.Manifests;
 import dev.inlay.internal.component.ResourceKind;
 import dev.inlay.internal.component.UsableManifests;
@@ -191,9 +191,11 @@ class HotReloadTests implements ReloadListener {
         write("a.yaml", component("a", "fail"));
 
         await().atMost(LIMIT).until(() -> !failures.isEmpty());
-        assertThat(failures).singleElement().satisfies(failure -> assertThat(failure)
-                .hasMessageContaining("a (parts.test/v1)")
-                .hasMessageContaining("broken"));
+        assertThat(failures)
+                .singleElement()
+                .satisfies(failure -> assertThat(failure)
+                        .hasMessageContaining("a (parts.test/v1)")
+                        .hasMessageContaining("broken"));
     }
 
     @Test

@@ -1,6 +1,5 @@
 package dev.inlay.internal.job.client;
 
-import dev.inlay.internal.boot.ManagedRuntime;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
@@ -13,6 +12,7 @@ import dev.inlay.error.JobError;
 import dev.inlay.internal.app.AppChannel;
 import dev.inlay.internal.app.AppHealth;
 import dev.inlay.internal.app.RouteHeader;
+import dev.inlay.internal.boot.ManagedRuntime;
 import dev.inlay.internal.boot.RuntimeBuilder;
 import dev.inlay.internal.component.LogLines;
 import dev.inlay.internal.job.store.local.JobStores;

@@ -21,10 +21,11 @@ public final class FailoverCheck {
     public static void run(Failover failover, Component component, Mono<Void> write) throws Exception {
         failover.demote();
         try {
-            await("the component to be unhealthy").atMost(Calls.TIMEOUT).untilAsserted(() -> assertThat(
-                            catchThrowable(() -> Calls.await(component.ping())))
-                    .as("the failure of a ping of a read-only server")
-                    .isNotNull());
+            await("the component to be unhealthy")
+                    .atMost(Calls.TIMEOUT)
+                    .untilAsserted(() -> assertThat(catchThrowable(() -> Calls.await(component.ping())))
+                            .as("the failure of a ping of a read-only server")
+                            .isNotNull());
             Calls.failureOf(write);
         } finally {
             failover.promote();

@@ -152,42 +152,57 @@ final class FakeOperator extends OperatorGrpc.OperatorImplBase {
 
     @Override
     public void componentUpdate(ComponentUpdateRequest request, StreamObserver<ComponentUpdateEvent> answers) {
-        watch("Component", answers, (json, type) -> ComponentUpdateEvent.newBuilder()
-                .setComponent(ByteString.copyFromUtf8(json))
-                .setType(type)
-                .build());
+        watch(
+                "Component",
+                answers,
+                (json, type) -> ComponentUpdateEvent.newBuilder()
+                        .setComponent(ByteString.copyFromUtf8(json))
+                        .setType(type)
+                        .build());
     }
 
     @Override
     public void configurationUpdate(
             ConfigurationUpdateRequest request, StreamObserver<ConfigurationUpdateEvent> answers) {
-        watch("Configuration", answers, (json, type) -> ConfigurationUpdateEvent.newBuilder()
-                .setConfiguration(ByteString.copyFromUtf8(json))
-                .setType(type)
-                .build());
+        watch(
+                "Configuration",
+                answers,
+                (json, type) -> ConfigurationUpdateEvent.newBuilder()
+                        .setConfiguration(ByteString.copyFromUtf8(json))
+                        .setType(type)
+                        .build());
     }
 
     @Override
     public void resiliencyUpdate(ResiliencyUpdateRequest request, StreamObserver<ResiliencyUpdateEvent> answers) {
-        watch("Resiliency", answers, (json, type) -> ResiliencyUpdateEvent.newBuilder()
-                .setResiliency(ByteString.copyFromUtf8(json))
-                .setType(type)
-                .build());
+        watch(
+                "Resiliency",
+                answers,
+                (json, type) -> ResiliencyUpdateEvent.newBuilder()
+                        .setResiliency(ByteString.copyFromUtf8(json))
+                        .setType(type)
+                        .build());
     }
 
     @Override
     public void hTTPEndpointUpdate(HTTPEndpointUpdateRequest request, StreamObserver<HTTPEndpointUpdateEvent> answers) {
-        watch("HTTPEndpoint", answers, (json, type) -> HTTPEndpointUpdateEvent.newBuilder()
-                .setHttpEndpoints(ByteString.copyFromUtf8(json))
-                .setType(type)
-                .build());
+        watch(
+                "HTTPEndpoint",
+                answers,
+                (json, type) -> HTTPEndpointUpdateEvent.newBuilder()
+                        .setHttpEndpoints(ByteString.copyFromUtf8(json))
+                        .setType(type)
+                        .build());
     }
 
     @Override
     public void subscriptionUpdate(SubscriptionUpdateRequest request, StreamObserver<SubscriptionUpdateEvent> answers) {
-        watch("Subscription", answers, (json, type) -> SubscriptionUpdateEvent.newBuilder()
-                .setSubscription(ByteString.copyFromUtf8(json))
-                .setType(type)
-                .build());
+        watch(
+                "Subscription",
+                answers,
+                (json, type) -> SubscriptionUpdateEvent.newBuilder()
+                        .setSubscription(ByteString.copyFromUtf8(json))
+                        .setType(type)
+                        .build());
     }
 }

@@ -157,8 +157,9 @@ public final class PostgresPair implements Failover, Closeable {
     public void fence() throws SQLException {
         execute(ADMINISTRATION, "alter system set default_transaction_read_only = on");
         execute(ADMINISTRATION, "select pg_reload_conf()");
-        await().atMost(Calls.TIMEOUT).until(() -> execute(ADMINISTRATION, "show transaction_read_only")
-                .equals("on"));
+        await().atMost(Calls.TIMEOUT)
+                .until(() ->
+                        execute(ADMINISTRATION, "show transaction_read_only").equals("on"));
         awaitReplication();
     }
 

@@ -65,8 +65,10 @@ public final class RedisNodes {
                 .ignoreExceptions()
                 .until(() -> replica.commands().clusterReplicate(id).equals("OK"));
         awaitReplication(primary, replica);
-        await("the primaries to know the replica").atMost(Calls.TIMEOUT).until(() -> allPrimaries.stream()
-                .allMatch(node -> node.commands().clusterNodes().contains("slave " + id)));
+        await("the primaries to know the replica")
+                .atMost(Calls.TIMEOUT)
+                .until(() -> allPrimaries.stream()
+                        .allMatch(node -> node.commands().clusterNodes().contains("slave " + id)));
         awaitCluster(replica);
     }
 

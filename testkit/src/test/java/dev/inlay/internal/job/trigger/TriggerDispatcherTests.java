@@ -106,7 +106,8 @@ class TriggerDispatcherTests {
 
         assertThat(describe(dispatcher.finish(2, 1, TriggerOutcome.SUCCEEDED))).isEmpty();
         assertThat(describe(dispatcher.finish(1, 7, TriggerOutcome.SUCCEEDED))).isEmpty();
-        assertThat(describe(dispatcher.finish(1, 1, TriggerOutcome.failed("no")))).containsExactly("a failed");
+        assertThat(describe(dispatcher.finish(1, 1, TriggerOutcome.failed("no"))))
+                .containsExactly("a failed");
         assertThat(describe(dispatcher.finish(1, 1, TriggerOutcome.SUCCEEDED))).isEmpty();
     }
 

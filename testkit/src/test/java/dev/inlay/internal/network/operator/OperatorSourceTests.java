@@ -212,9 +212,10 @@ class OperatorSourceTests {
         cluster.put("Component", "a", component("a", "1"));
         awaitComponents("a=1");
 
-        await().atMost(LIMIT).untilAsserted(() -> assertThat(load(followed).configurations())
-                .singleElement()
-                .satisfies(mine -> assertThat(mine.body().toString()).contains("0.1")));
+        await().atMost(LIMIT)
+                .untilAsserted(() -> assertThat(load(followed).configurations())
+                        .singleElement()
+                        .satisfies(mine -> assertThat(mine.body().toString()).contains("0.1")));
     }
 
     @Test
@@ -259,8 +260,10 @@ class OperatorSourceTests {
 
     private void awaitComponents(String... expected) {
         await().atMost(LIMIT)
-                .untilAsserted(() -> assertThat(told).last().satisfies(manifests -> assertThat(components(manifests))
-                        .containsExactly(expected)));
+                .untilAsserted(() -> assertThat(told)
+                        .last()
+                        .satisfies(
+                                manifests -> assertThat(components(manifests)).containsExactly(expected)));
     }
 
     private List<String> lines() {

@@ -92,8 +92,8 @@ class JobTimesTests {
         Trigger stored = new Trigger(
                 plain.key(), plain.generation(), plain.target(), plain.progress(), tokyo.withZone(plain.job()), 0);
 
-        NextAttempt second =
-                times.after(stored, TriggerOutcome.SUCCEEDED, first.at(), first.at()).next();
+        NextAttempt second = times.after(stored, TriggerOutcome.SUCCEEDED, first.at(), first.at())
+                .next();
 
         assertThat(first.at()).isEqualTo("2030-01-01T03:00:00Z");
         assertThat(Objects.requireNonNull(second).at()).isEqualTo("2030-01-02T03:00:00Z");

@@ -158,8 +158,9 @@ class DaprSchedulerTaskTests {
                 () -> jobs.failedRuns(name, 1),
                 jobs::methods);
 
-        assertThat(calls).allSatisfy(call -> assertThatThrownBy(call)
-                .hasMessageContainingAll("the scheduler keeps no runs", "cure: Inlay's scheduler"));
+        assertThat(calls)
+                .allSatisfy(call -> assertThatThrownBy(call)
+                        .hasMessageContainingAll("the scheduler keeps no runs", "cure: Inlay's scheduler"));
         assertThat(server.jobs()).containsOnlyKeys(OF_SHOP + name);
     }
 }

@@ -1,7 +1,5 @@
 package dev.inlay.api.tests;
 
-import dev.inlay.internal.boot.RuntimeBuilder;
-import dev.inlay.internal.boot.ManagedRuntime;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -19,6 +17,8 @@ import dev.inlay.component.ComponentManifest;
 import dev.inlay.component.MetadataField;
 import dev.inlay.component.ResourceSource;
 import dev.inlay.internal.binding.DataOrigin;
+import dev.inlay.internal.boot.ManagedRuntime;
+import dev.inlay.internal.boot.RuntimeBuilder;
 import dev.inlay.internal.endpoint.ApiBackend;
 import dev.inlay.internal.network.api.ApiOptions;
 import dev.inlay.internal.network.api.grpc.GrpcApiServer;

@@ -208,7 +208,8 @@ final class EmbeddedTarget implements ApiTarget {
         ApiBackend backend = new ApiBackend(
                 app,
                 registry,
-                new Clients(blocks), BlockClients.of(proxy),
+                new Clients(blocks),
+                BlockClients.of(proxy),
                 new TestMetadata(setup.appId),
                 new Readiness(),
                 setup.telemetry,

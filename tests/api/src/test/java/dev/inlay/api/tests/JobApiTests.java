@@ -1,7 +1,5 @@
 package dev.inlay.api.tests;
 
-import dev.inlay.internal.boot.RuntimeBuilder;
-import dev.inlay.internal.boot.ManagedRuntime;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
@@ -13,6 +11,8 @@ import dev.inlay.component.ResourceSource;
 import dev.inlay.internal.app.AppChannel;
 import dev.inlay.internal.app.AppHealth;
 import dev.inlay.internal.app.GrpcCallbacks;
+import dev.inlay.internal.boot.ManagedRuntime;
+import dev.inlay.internal.boot.RuntimeBuilder;
 import dev.inlay.internal.network.api.ApiOptions;
 import dev.inlay.internal.network.api.grpc.GrpcApiServer;
 import dev.inlay.internal.network.app.GrpcServices;

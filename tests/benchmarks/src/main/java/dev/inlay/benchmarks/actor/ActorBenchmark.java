@@ -115,11 +115,14 @@ public final class ActorBenchmark {
         byte[] start = Payloads.utf8("[{\"operation\":\"upsert\",\"request\":{\"key\":\"cart\",\"value\":");
         byte[] end = Payloads.utf8("}}]");
         CompletableFuture<HttpApiClient> api = new CompletableFuture<>();
-        HttpApplication application =
-                rig.own(new HttpApplication(0, routes -> Callbacks.hostActors(routes, List.of(CartActor.TYPE))
-                        .put("/actors/{type}/{id}/method/add", HttpApplication.json((request, item) -> api.join()
-                                .post(actors + request.param("id") + "/state", start, CART, end)
-                                .thenReturn(CART)))));
+        HttpApplication application = rig.own(new HttpApplication(
+                0,
+                routes -> Callbacks.hostActors(routes, List.of(CartActor.TYPE))
+                        .put(
+                                "/actors/{type}/{id}/method/add",
+                                HttpApplication.json((request, item) -> api.join()
+                                        .post(actors + request.param("id") + "/state", start, CART, end)
+                                        .thenReturn(CART)))));
         Daprd sidecar = rig.sidecar(
                 rig.settings().program(contender),
                 Daprd.withAppId(contender.label())
@@ -169,9 +172,11 @@ public final class ActorBenchmark {
             application.setWebApplicationType(WebApplicationType.NONE);
             ActorClient actors = application.run(arguments).getBean(ActorClient.class);
             // A call that leaves the state as it is would not save it.
-            serve(arguments, () -> actors.proxy(CartActor.Proxy.class, nextId())
-                    .add(new CartActor.Item(
-                            "green tea", ThreadLocalRandom.current().nextInt(100, 1000))));
+            serve(
+                    arguments,
+                    () -> actors.proxy(CartActor.Proxy.class, nextId())
+                            .add(new CartActor.Item(
+                                    "green tea", ThreadLocalRandom.current().nextInt(100, 1000))));
         }
     }
 }

@@ -74,7 +74,8 @@ public final class EventBenchmark {
     private static Entrant sidecar(Rig rig, String name, Path program, String manifest) throws IOException {
         PendingEvents events = new PendingEvents();
         HttpApplication application = rig.own(new HttpApplication(
-                0, routes -> routes.get("/dapr/subscribe", HttpApplication.json(subscriptions(name)))
+                0,
+                routes -> routes.get("/dapr/subscribe", HttpApplication.json(subscriptions(name)))
                         .post("/" + METHOD, HttpApplication.json((request, event) -> {
                             events.arrived(event);
                             return Mono.just(new byte[0]);

@@ -44,8 +44,9 @@ final class ActorHosts {
      * @param more routes of the application that precede the others
      */
     Host start(List<String> types, Consumer<HttpServerRoutes> more) throws IOException {
-        HttpApplication application =
-                rig.own(new HttpApplication(0, more.andThen(routes -> Callbacks.hostActors(routes, types)
+        HttpApplication application = rig.own(new HttpApplication(
+                0,
+                more.andThen(routes -> Callbacks.hostActors(routes, types)
                         .put("/actors/{type}/{id}/method/call", HttpApplication.json("1")))));
         Daprd.Builder sidecar = Daprd.withAppId("actors").resource(store).appPort(application.port());
         flags.forEach(sidecar::flag);

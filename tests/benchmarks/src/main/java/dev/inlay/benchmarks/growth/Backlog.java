@@ -21,9 +21,11 @@ final class Backlog implements Trial {
 
     Backlog(Rig rig, Path program) throws IOException {
         Redis redis = rig.own(new Redis());
-        HttpApplication application = rig.own(new HttpApplication(0, routes -> routes.get(
-                        "/dapr/subscribe", HttpApplication.json(Callbacks.subscriptions(TOPICS, "/events")))
-                .post("/events", HttpApplication.json((request, event) -> events.add(Streams.id(event))))));
+        HttpApplication application = rig.own(new HttpApplication(
+                0,
+                routes -> routes.get(
+                                "/dapr/subscribe", HttpApplication.json(Callbacks.subscriptions(TOPICS, "/events")))
+                        .post("/events", HttpApplication.json((request, event) -> events.add(Streams.id(event))))));
         streams = rig.own(new Streams(redis));
         sidecar = rig.sidecar(
                 program,

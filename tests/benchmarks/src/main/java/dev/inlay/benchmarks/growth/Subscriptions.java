@@ -41,8 +41,9 @@ final class Subscriptions implements Trial {
         received.onErrorComplete().subscribe();
         Redis redis = rig.own(new Redis());
         rig.own(new Streams(redis)).add(topics, 1);
-        HttpApplication application = rig.own(
-                new HttpApplication(0, routes -> routes.get("/dapr/subscribe", HttpApplication.json((request, body) -> {
+        HttpApplication application = rig.own(new HttpApplication(
+                0,
+                routes -> routes.get("/dapr/subscribe", HttpApplication.json((request, body) -> {
                             asked.complete(System.nanoTime());
                             return Mono.just(Payloads.utf8(Callbacks.subscriptions(topics, "/events")));
                         }))

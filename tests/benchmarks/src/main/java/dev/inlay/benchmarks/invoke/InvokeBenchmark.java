@@ -108,8 +108,10 @@ public final class InvokeBenchmark {
     private void withMtlsAndTracing() throws IOException {
         HttpApplication collector = rig.own(new HttpApplication(
                 0,
-                routes -> routes.post(SPANS, (request, response) -> request.receive()
-                        .then(response.status(202).send()))));
+                routes -> routes.post(
+                        SPANS,
+                        (request, response) ->
+                                request.receive().then(response.status(202).send()))));
         String zipkin = "http://127.0.0.1:" + collector.port() + SPANS;
         // The members of a cluster always use mutual TLS.
         comparison.add(

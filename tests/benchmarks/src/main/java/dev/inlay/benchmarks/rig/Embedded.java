@@ -1,9 +1,9 @@
 package dev.inlay.benchmarks.rig;
 
-import dev.inlay.internal.boot.ManagedRuntime;
 import dev.inlay.RuntimeOptions;
 import dev.inlay.internal.app.AppChannel;
 import dev.inlay.internal.app.AppHealth;
+import dev.inlay.internal.boot.ManagedRuntime;
 import dev.inlay.internal.boot.RuntimeBuilder;
 import dev.inlay.message.InvokeResponse;
 import dev.inlay.message.MessageBody;
@@ -25,8 +25,7 @@ public final class Embedded {
     }
 
     public static ManagedRuntime start(RuntimeOptions options) {
-        ManagedRuntime runtime =
-                new RuntimeBuilder(options.withHostAddress("127.0.0.1")).build();
+        ManagedRuntime runtime = new RuntimeBuilder(options.withHostAddress("127.0.0.1")).build();
         runtime.start().block(LIMIT);
         return runtime;
     }

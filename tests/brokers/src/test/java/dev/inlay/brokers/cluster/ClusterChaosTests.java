@@ -216,8 +216,9 @@ class ClusterChaosTests {
         // Actors answer until the next renewal, which notices the restart of an SQL server and cancels the calls in
         // progress.
         if (!(database instanceof EmbeddedRedis)) {
-            await("each instance to drop its actors").atMost(OrderLoad.PATIENCE).until(() -> running.stream()
-                    .allMatch(instance -> lapses(instance) > lapses.get(instance)));
+            await("each instance to drop its actors")
+                    .atMost(OrderLoad.PATIENCE)
+                    .until(() -> running.stream().allMatch(instance -> lapses(instance) > lapses.get(instance)));
         }
         load.awaitActors(running);
         return Duration.between(back, Instant.now());
@@ -249,12 +250,13 @@ class ClusterChaosTests {
     }
 
     private void assertEachReminderFires() {
-        await().atMost(OrderLoad.PATIENCE).pollInterval(Duration.ofSeconds(1)).untilAsserted(() -> assertThat(
-                        linesAfter("CustomerActor").stream()
+        await().atMost(OrderLoad.PATIENCE)
+                .pollInterval(Duration.ofSeconds(1))
+                .untilAsserted(() -> assertThat(linesAfter("CustomerActor").stream()
                                 .filter(line -> line.contains(" has ordered for "))
                                 .map(line -> line.replaceAll(".*: (\\S+) has ordered for .*", "$1"))
                                 .toList())
-                .containsAll(load.customers()));
+                        .containsAll(load.customers()));
     }
 
     private void assertEachJobRunsOnce(Instant end) {
@@ -264,9 +266,10 @@ class ClusterChaosTests {
                 .map(words -> words[0])
                 .toList();
         assertThat(scheduled).hasSizeGreaterThan(50);
-        await().atMost(OrderLoad.PATIENCE).pollInterval(Duration.ofSeconds(1)).untilAsserted(() -> assertThat(
-                        runs().stream().map(Run::job).toList())
-                .containsAll(scheduled));
+        await().atMost(OrderLoad.PATIENCE)
+                .pollInterval(Duration.ofSeconds(1))
+                .untilAsserted(
+                        () -> assertThat(runs().stream().map(Run::job).toList()).containsAll(scheduled));
 
         Map<String, List<Run>> byJob = runs().stream().collect(Collectors.groupingBy(Run::job));
         byJob.remove(ObservedJobs.PERIODIC);

@@ -85,11 +85,12 @@ class StoredFailedTasksTests {
 
     @Test
     void theStoredCrashesSetATaskAsideWithoutAnotherCall() {
-        await().atMost(LIMIT).untilAsserted(() -> assertThat(jobs.failedRuns(POSTER, 10))
-                .extracting(JobRun::failure)
-                .singleElement()
-                .asString()
-                .contains("at least 5 processes have ended"));
+        await().atMost(LIMIT)
+                .untilAsserted(() -> assertThat(jobs.failedRuns(POSTER, 10))
+                        .extracting(JobRun::failure)
+                        .singleElement()
+                        .asString()
+                        .contains("at least 5 processes have ended"));
         assertThat(calls).doesNotContain("poster of north");
     }
 }

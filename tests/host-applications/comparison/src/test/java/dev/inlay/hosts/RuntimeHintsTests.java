@@ -90,16 +90,18 @@ class RuntimeHintsTests {
     @Test
     void whatInlayFindsByNameCanBeCreatedAndCalled() {
         assertThat(List.of("PostgresStateStoreFactory", "PostgresClusterStoreFactory"))
-                .allMatch(name ->
-                        has("dev.inlay.component.postgres.internal." + name, MemberCategory.INVOKE_DECLARED_CONSTRUCTORS));
+                .allMatch(name -> has(
+                        "dev.inlay.component.postgres.internal." + name, MemberCategory.INVOKE_DECLARED_CONSTRUCTORS));
         assertThat(has("org.sqlite.SQLiteJDBCLoader", MemberCategory.INVOKE_PUBLIC_METHODS))
                 .isTrue();
         assertThat(HINTS)
-                .matches(reflection().onType(type("dev.inlay.spring.internal.redis.RedisConnectionProperties$Sentinel")))
+                .matches(
+                        reflection().onType(type("dev.inlay.spring.internal.redis.RedisConnectionProperties$Sentinel")))
                 .matches(proxies()
                         .forInterfaces(
                                 TypeReference.of(Connection.class),
-                                TypeReference.of("dev.inlay.spring.internal.transaction.TimeLimitedDataSource$Discardable")));
+                                TypeReference.of(
+                                        "dev.inlay.spring.internal.transaction.TimeLimitedDataSource$Discardable")));
     }
 
     @Test

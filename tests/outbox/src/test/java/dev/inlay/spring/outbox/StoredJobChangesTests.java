@@ -93,8 +93,9 @@ class StoredJobChangesTests {
     void the_changes_are_made_in_order_with_all_their_fields() {
         outbox.start().block(LIMIT);
 
-        await().pollInterval(Duration.ofMillis(10)).atMost(LIMIT).until(() -> waiting()
-                .isEmpty());
+        await().pollInterval(Duration.ofMillis(10))
+                .atMost(LIMIT)
+                .until(() -> waiting().isEmpty());
 
         assertThat(jobs.list())
                 .extracting(ScheduledJob::name, ScheduledJob::options, job -> job.data(Object.class))

@@ -1,6 +1,5 @@
 package dev.inlay.spring.outbox;
 
-import dev.inlay.internal.boot.ManagedRuntime;
 import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
@@ -12,6 +11,7 @@ import dev.inlay.formats.Fixture;
 import dev.inlay.formats.RecordedJobMethods;
 import dev.inlay.formats.StoppedClock;
 import dev.inlay.internal.app.AppHealth;
+import dev.inlay.internal.boot.ManagedRuntime;
 import dev.inlay.internal.boot.RuntimeBuilder;
 import dev.inlay.internal.job.client.JobChanges;
 import dev.inlay.internal.pubsub.EventPreparation;

@@ -194,9 +194,10 @@ class TransactionChoiceTests {
     private void assertPublished(String... events) {
         List<String> managers = List.of("primary", "lazy", "jpa");
         managers.forEach(manager -> commit(manager, () -> publish("end of " + manager)));
-        await().atMost(LIMIT).untilAsserted(() -> assertThat(broker.events())
-                .filteredOn(event -> event.startsWith("end of"))
-                .hasSameSizeAs(managers));
+        await().atMost(LIMIT)
+                .untilAsserted(() -> assertThat(broker.events())
+                        .filteredOn(event -> event.startsWith("end of"))
+                        .hasSameSizeAs(managers));
         assertThat(broker.events())
                 .filteredOn(event -> !event.startsWith("end of"))
                 .containsExactlyInAnyOrder(events);
@@ -297,9 +298,11 @@ class TransactionChoiceTests {
 
         commit("primary", () -> {
             database.afterCommit(() -> done.add("before")).block(LIMIT);
-            run("primary", TransactionDefinition.PROPAGATION_NESTED, false, () -> database.afterCommit(
-                            () -> done.add("rolled back"))
-                    .block(LIMIT));
+            run(
+                    "primary",
+                    TransactionDefinition.PROPAGATION_NESTED,
+                    false,
+                    () -> database.afterCommit(() -> done.add("rolled back")).block(LIMIT));
         });
 
         assertThat(done).containsExactly("before");
@@ -335,13 +338,15 @@ class TransactionChoiceTests {
             }
         });
 
-        commit("primary", () -> shop.getBean(PublishClient.class)
-                .blocking()
-                .publish(
-                        "pubsub",
-                        "orders",
-                        "traced",
-                        PublishOptions.DEFAULT.withKey("shop").withMetadata("cloudevent.traceparent", trace)));
+        commit(
+                "primary",
+                () -> shop.getBean(PublishClient.class)
+                        .blocking()
+                        .publish(
+                                "pubsub",
+                                "orders",
+                                "traced",
+                                PublishOptions.DEFAULT.withKey("shop").withMetadata("cloudevent.traceparent", trace)));
 
         assertPublished("traced");
         assertThat(parents).containsExactly(trace + " inlay.pubsub.publish");

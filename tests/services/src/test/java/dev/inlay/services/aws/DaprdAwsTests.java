@@ -139,12 +139,14 @@ class DaprdAwsTests {
         List<String> delivered = new CopyOnWriteArrayList<>();
         DisposableServer application = HttpServers.create()
                 .host("127.0.0.1")
-                .route(routes -> routes.post("/orders", (request, response) -> request.receive()
-                        .aggregate()
-                        .asString()
-                        .doOnNext(delivered::add)
-                        .flatMap(body -> response.status(body.contains("of Inlay") ? 200 : 500)
-                                .send())))
+                .route(routes -> routes.post(
+                        "/orders",
+                        (request, response) -> request.receive()
+                                .aggregate()
+                                .asString()
+                                .doOnNext(delivered::add)
+                                .flatMap(body -> response.status(body.contains("of Inlay") ? 200 : 500)
+                                        .send())))
                 .bindNow();
         try (Daprd daprd = daprd(appId, "pubsub.aws.snssqs", fields)
                 .resource("""

@@ -57,15 +57,17 @@ class QueueInputTests extends InputBindingKit {
 
         await(Mono.when(binding().read(stop.asMono(), slow), binding().read(stop.asMono(), slow)));
 
-        assertThat(events).singleElement().satisfies(event -> assertThat(event.metadata())
-                .containsEntry("dequeueCount", "1")
-                .containsOnlyKeys(
-                        "messageID",
-                        "popReceipt",
-                        "dequeueCount",
-                        "insertionTime",
-                        "expirationTime",
-                        "nextVisibleTime"));
+        assertThat(events)
+                .singleElement()
+                .satisfies(event -> assertThat(event.metadata())
+                        .containsEntry("dequeueCount", "1")
+                        .containsOnlyKeys(
+                                "messageID",
+                                "popReceipt",
+                                "dequeueCount",
+                                "insertionTime",
+                                "expirationTime",
+                                "nextVisibleTime"));
         assertThat(queue.getProperties().getApproximateMessagesCountLong()).isZero();
     }
 

@@ -74,15 +74,17 @@ class DaprdMqttTests {
         DisposableServer application = HttpServer.create()
                 .host("127.0.0.1")
                 .route(routes -> routes.options("/sensor", (request, response) -> response.send())
-                        .post("/{route}", (request, response) -> request.receive()
-                                .aggregate()
-                                .asString()
-                                .flatMap(body -> {
-                                    boolean isAccepted = body.contains("of Inlay");
-                                    (isAccepted ? accepted : rejected).add(request.path());
-                                    return response.status(isAccepted ? 200 : 500)
-                                            .send();
-                                })))
+                        .post(
+                                "/{route}",
+                                (request, response) -> request.receive()
+                                        .aggregate()
+                                        .asString()
+                                        .flatMap(body -> {
+                                            boolean isAccepted = body.contains("of Inlay");
+                                            (isAccepted ? accepted : rejected).add(request.path());
+                                            return response.status(isAccepted ? 200 : 500)
+                                                    .send();
+                                        })))
                 .bindNow();
         try {
             await(binding.init());

@@ -89,9 +89,11 @@ class MqttTests {
         try (TcpProxy proxy = TcpProxy.to(SERVER.port)) {
             MessageBroker broker =
                     fixture.open(Map.of("url", SERVER.url("mqtt", "127.0.0.1", proxy.port()), "keepAlive", "2"));
-            Subscription first = subscribed(broker, orders, NONE, message -> into(received)
-                    .handle(message)
-                    .then(Mono.never()));
+            Subscription first = subscribed(
+                    broker,
+                    orders,
+                    NONE,
+                    message -> into(received).handle(message).then(Mono.never()));
             publish(broker, orders, "order");
             eventually(() -> assertThat(received).containsExactly("order"));
 
@@ -311,9 +313,11 @@ class MqttTests {
         MessageBroker broker = fixture.open(Map.of("keepAlive", "2s"));
         // Longer than the client waits for the reply to a ping.
         Duration handling = Duration.ofMillis(4200);
-        Subscription slow =
-                subscribed(broker, orders, Map.of("deliveryWindowBytes", "1"), message -> Mono.delay(handling)
-                        .then(into(received).handle(message)));
+        Subscription slow = subscribed(
+                broker,
+                orders,
+                Map.of("deliveryWindowBytes", "1"),
+                message -> Mono.delay(handling).then(into(received).handle(message)));
 
         publish(broker, orders, "slow");
 

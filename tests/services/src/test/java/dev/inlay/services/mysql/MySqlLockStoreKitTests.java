@@ -73,9 +73,10 @@ class MySqlLockStoreKitTests {
 
             time.advanceTimeBy(Duration.ofMinutes(1));
 
-            Awaitility.await().atMost(Calls.TIMEOUT).untilAsserted(() -> assertThat(
-                            server.execute("SELECT lock_key FROM " + database + ".inlay_locks"))
-                    .containsExactlyInAnyOrder("held", "ahead"));
+            Awaitility.await()
+                    .atMost(Calls.TIMEOUT)
+                    .untilAsserted(() -> assertThat(server.execute("SELECT lock_key FROM " + database + ".inlay_locks"))
+                            .containsExactlyInAnyOrder("held", "ahead"));
             Calls.await(store.close());
         }
     }

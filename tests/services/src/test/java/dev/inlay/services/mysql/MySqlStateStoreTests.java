@@ -214,9 +214,10 @@ class MySqlStateStoreTests {
                             + " VALUES ('c', '1', 0, ''), ('d', '1', 0, ''), ('e', '1', 0, ''), ('f', '1', 0, '')");
             CompletableFuture<Void> victim =
                     store.transact(List.of(write("a", "2"), write("b", "2"))).toFuture();
-            await().atMost(Calls.TIMEOUT).until(() -> !SERVER.execute(
-                            "SELECT 1 FROM information_schema.processlist WHERE info LIKE 'INSERT INTO `locks`%''b'')%'")
-                    .isEmpty());
+            await().atMost(Calls.TIMEOUT)
+                    .until(() -> !SERVER.execute(
+                                    "SELECT 1 FROM information_schema.processlist WHERE info LIKE 'INSERT INTO `locks`%''b'')%'")
+                            .isEmpty());
 
             other.execute("UPDATE shop.locks SET value = '1' WHERE id = 'a'; COMMIT");
 

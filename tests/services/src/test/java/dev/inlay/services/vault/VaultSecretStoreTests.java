@@ -120,8 +120,9 @@ class VaultSecretStoreTests extends SecretStoreKit {
 
         Map<String, Map<String, String>> all = result(below("nested").getAll(Map.of()));
 
-        assertThat(all).containsOnlyKeys(names).allSatisfy((name, entries) -> assertThat(entries)
-                .isEqualTo(Map.of("name", name)));
+        assertThat(all)
+                .containsOnlyKeys(names)
+                .allSatisfy((name, entries) -> assertThat(entries).isEqualTo(Map.of("name", name)));
     }
 
     @Test
@@ -260,9 +261,11 @@ class VaultSecretStoreTests extends SecretStoreKit {
     void theRedirectOfAStandbyIsFollowedUnlessItLoopsOrLosesTls() throws IOException {
         TestCertificate certificate = TestCertificate.create();
         AtomicReference<String> active = new AtomicReference<>(vault.url());
-        HttpServer standby = HttpServer.create().host("127.0.0.1").handle((request, response) -> response.status(307)
-                .header("Location", active.get() + request.uri())
-                .send());
+        HttpServer standby = HttpServer.create()
+                .host("127.0.0.1")
+                .handle((request, response) -> response.status(307)
+                        .header("Location", active.get() + request.uri())
+                        .send());
         var tls = SslContextBuilder.forServer(
                         new ByteArrayInputStream(certificate.certificate().getBytes(StandardCharsets.US_ASCII)),
                         new ByteArrayInputStream(certificate.key().getBytes(StandardCharsets.US_ASCII)))

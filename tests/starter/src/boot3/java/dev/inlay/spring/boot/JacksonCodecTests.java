@@ -54,9 +54,10 @@ class JacksonCodecTests {
                 .getFactory()
                 .setStreamReadConstraints(
                         StreamReadConstraints.builder().maxStringLength(10).build());
-        application.withBean(ObjectMapper.class, () -> customized).run(context -> assertThatExceptionOfType(
-                        CodecException.class)
-                .isThrownBy(() -> read(context.getBean(JsonCodec.class), 100_000)));
+        application
+                .withBean(ObjectMapper.class, () -> customized)
+                .run(context -> assertThatExceptionOfType(CodecException.class)
+                        .isThrownBy(() -> read(context.getBean(JsonCodec.class), 100_000)));
     }
 
     private static String read(JsonCodec codec, int length) {

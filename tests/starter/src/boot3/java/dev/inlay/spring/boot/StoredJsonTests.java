@@ -197,9 +197,10 @@ class StoredJsonTests {
     @ParameterizedTest
     @EnumSource
     void millisecondsAreNotTakenForSeconds(Starter starter) {
-        run(starter.application().withPropertyValues(SETTINGS), codec -> assertThat(
-                        read(codec, "{\"at\":1772360130123,\"day\":[2026,3,1]}", Times.class))
-                .isEqualTo(new Times(ORDER.createdAt(), null, LocalDate.of(2026, 3, 1))));
+        run(
+                starter.application().withPropertyValues(SETTINGS),
+                codec -> assertThat(read(codec, "{\"at\":1772360130123,\"day\":[2026,3,1]}", Times.class))
+                        .isEqualTo(new Times(ORDER.createdAt(), null, LocalDate.of(2026, 3, 1))));
     }
 
     @ParameterizedTest
@@ -278,10 +279,11 @@ class StoredJsonTests {
 
     @Test
     void aValueThatOnlyTheSettingsCanReadMayHaveARemovedProperty() {
-        run(Starter.SLIM.application().withPropertyValues("spring.jackson.date-format=dd.MM.yyyy"), codec -> assertThat(
-                        read(codec, "{\"due\":\"08.03.2026\",\"removed\":1}", Times.class)
+        run(
+                Starter.SLIM.application().withPropertyValues("spring.jackson.date-format=dd.MM.yyyy"),
+                codec -> assertThat(read(codec, "{\"due\":\"08.03.2026\",\"removed\":1}", Times.class)
                                 .due())
-                .isEqualTo(Date.from(Instant.parse("2026-03-08T00:00:00Z"))));
+                        .isEqualTo(Date.from(Instant.parse("2026-03-08T00:00:00Z"))));
     }
 
     @Test
@@ -325,8 +327,9 @@ class StoredJsonTests {
                 .application()
                 .withPropertyValues(SNAKE_CASE)
                 .withBean("orders", InvokeExchangeFactoryBean.class, () -> mock(), bean -> bean.setLazyInit(true));
-        run(application, codec -> assertThat(write(codec, new Customer("ann")))
-                .isEqualTo("{\"customer_name\":\"ann\"}"));
+        run(
+                application,
+                codec -> assertThat(write(codec, new Customer("ann"))).isEqualTo("{\"customer_name\":\"ann\"}"));
     }
 
     @Test

@@ -1,6 +1,5 @@
 package dev.inlay.spring.actor;
 
-import dev.inlay.internal.boot.ManagedRuntime;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.mockito.ArgumentMatchers.any;
 import static org.mockito.ArgumentMatchers.anyCollection;
@@ -20,6 +19,7 @@ import dev.inlay.internal.actor.ActorType;
 import dev.inlay.internal.actor.RawActorClient;
 import dev.inlay.internal.actor.typed.ActorClass;
 import dev.inlay.internal.actor.typed.InvalidActorException;
+import dev.inlay.internal.boot.ManagedRuntime;
 import dev.inlay.internal.component.ComponentLookup;
 import dev.inlay.internal.contract.ContractStore;
 import dev.inlay.internal.contract.Contracts;

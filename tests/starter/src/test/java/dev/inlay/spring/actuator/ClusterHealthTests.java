@@ -1,11 +1,11 @@
 package dev.inlay.spring.actuator;
 
-import dev.inlay.internal.boot.ManagedRuntime;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.mockito.Mockito.mock;
 import static org.mockito.Mockito.when;
 
 import dev.inlay.component.ComponentStatus;
+import dev.inlay.internal.boot.ManagedRuntime;
 import dev.inlay.internal.cluster.ClusterStatus;
 import dev.inlay.spring.internal.actuator.ComponentHealth;
 import dev.inlay.spring.internal.actuator.ComponentHealthCheck;

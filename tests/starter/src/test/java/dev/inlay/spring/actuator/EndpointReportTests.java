@@ -1,6 +1,5 @@
 package dev.inlay.spring.actuator;
 
-import dev.inlay.internal.boot.ManagedRuntime;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.mockito.AdditionalAnswers.delegatesTo;
@@ -14,6 +13,7 @@ import dev.inlay.actor.Actor;
 import dev.inlay.actor.ActorClient;
 import dev.inlay.codec.JsonCodec;
 import dev.inlay.internal.actor.RawActorClient;
+import dev.inlay.internal.boot.ManagedRuntime;
 import dev.inlay.internal.job.client.RawJobClient;
 import dev.inlay.internal.placement.ActorLocation;
 import dev.inlay.internal.pubsub.RawTopicClient;

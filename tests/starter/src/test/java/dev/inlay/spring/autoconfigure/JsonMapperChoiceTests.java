@@ -45,9 +45,11 @@ class JsonMapperChoiceTests {
 
     @Test
     void choosingAMapperThatIsMissingFailsTheStart() {
-        application.withPropertyValues("inlay.json-mapper=application").run(context -> assertThat(context)
-                .getFailure()
-                .rootCause()
-                .hasMessageContaining("Add spring-boot-starter-jackson"));
+        application
+                .withPropertyValues("inlay.json-mapper=application")
+                .run(context -> assertThat(context)
+                        .getFailure()
+                        .rootCause()
+                        .hasMessageContaining("Add spring-boot-starter-jackson"));
     }
 }

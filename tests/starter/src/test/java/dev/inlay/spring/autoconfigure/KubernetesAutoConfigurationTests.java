@@ -101,10 +101,14 @@ class KubernetesAutoConfigurationTests {
             controlPlane.put(
                     "Component", "statestore", STORE.formatted("statestore").replace("memory", "memroy"));
 
-            await().atMost(LIMIT).untilAsserted(() -> assertThat(
-                            health(context, "statestore").details())
-                    .hasEntrySatisfying("problem", problem -> assertThat(problem.toString())
-                            .contains("'state.in-memroy' is not known (did you mean state.in-memory?)")));
+            await().atMost(LIMIT)
+                    .untilAsserted(() -> assertThat(
+                                    health(context, "statestore").details())
+                            .hasEntrySatisfying(
+                                    "problem",
+                                    problem -> assertThat(problem.toString())
+                                            .contains(
+                                                    "'state.in-memroy' is not known (did you mean state.in-memory?)")));
             assertThat(health(context, "statestore").status()).isEqualTo("UP");
             assertThat(state.get("order", String.class).block(LIMIT)).isNotNull();
         });
@@ -121,9 +125,10 @@ class KubernetesAutoConfigurationTests {
             controlPlane.put("Component", "new", STORE.formatted("new"));
             controlPlane.remove("Component", "old");
 
-            await().atMost(LIMIT).untilAsserted(() -> assertThat(BootClasses.health(context))
-                    .containsKey("new")
-                    .doesNotContainKey("old"));
+            await().atMost(LIMIT)
+                    .untilAsserted(() -> assertThat(BootClasses.health(context))
+                            .containsKey("new")
+                            .doesNotContainKey("old"));
             assertThat(health(context, "new").status()).isEqualTo("UP");
         });
     }
@@ -134,8 +139,9 @@ class KubernetesAutoConfigurationTests {
 
     @Test
     void theAppIdAndTheNamespaceAreThoseOfThePod() {
-        application().run(context -> assertThat(context.getBean(AppIdentity.class))
-                .isEqualTo(new AppIdentity("orders", "shop")));
+        application()
+                .run(context ->
+                        assertThat(context.getBean(AppIdentity.class)).isEqualTo(new AppIdentity("orders", "shop")));
     }
 
     @Test
@@ -147,26 +153,29 @@ class KubernetesAutoConfigurationTests {
 
     @Test
     void failsWithoutTrustAnchors() {
-        application("DAPR_TRUST_ANCHORS=").run(context -> assertThat(context.getStartupFailure())
-                .rootCause()
-                .isInstanceOf(InvalidConfigurationPropertyValueException.class)
-                .hasMessageContaining("inlay.kubernetes.enabled"));
+        application("DAPR_TRUST_ANCHORS=")
+                .run(context -> assertThat(context.getStartupFailure())
+                        .rootCause()
+                        .isInstanceOf(InvalidConfigurationPropertyValueException.class)
+                        .hasMessageContaining("inlay.kubernetes.enabled"));
     }
 
     @Test
     void failsIfSentryIsUnavailable() {
         controlPlane.stopSentry();
 
-        application().run(context -> assertThat(context.getStartupFailure())
-                .hasStackTraceContaining(IdentityUnavailableException.class.getName())
-                .hasStackTraceContaining(controlPlane.sentryAddress()));
+        application()
+                .run(context -> assertThat(context.getStartupFailure())
+                        .hasStackTraceContaining(IdentityUnavailableException.class.getName())
+                        .hasStackTraceContaining(controlPlane.sentryAddress()));
     }
 
     @Test
     void failsIfTheConfigurationDoesNotExist() {
-        application("inlay.kubernetes.configuration=none").run(context -> assertThat(context.getStartupFailure())
-                .hasStackTraceContaining(OperatorUnavailableException.class.getName())
-                .hasStackTraceContaining("error getting configuration shop/none"));
+        application("inlay.kubernetes.configuration=none")
+                .run(context -> assertThat(context.getStartupFailure())
+                        .hasStackTraceContaining(OperatorUnavailableException.class.getName())
+                        .hasStackTraceContaining("error getting configuration shop/none"));
     }
 
     @Test

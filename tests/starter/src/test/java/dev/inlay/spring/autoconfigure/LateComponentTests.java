@@ -31,9 +31,10 @@ class LateComponentTests {
 
         @Override
         public void afterSingletonsInstantiated() {
-            await().atMost(Duration.ofMinutes(1)).until(() -> runtime.components().stream()
-                    .filter(status -> status.name().startsWith("late"))
-                    .allMatch(status -> status.state() == State.FAILED));
+            await().atMost(Duration.ofMinutes(1))
+                    .until(() -> runtime.components().stream()
+                            .filter(status -> status.name().startsWith("late"))
+                            .allMatch(status -> status.state() == State.FAILED));
             try {
                 for (String name : late.names()) {
                     Files.writeString(late.folder().resolve(name), "{}");
@@ -74,10 +75,11 @@ class LateComponentTests {
 
     @Test
     void theStartFailsForTheComponentThatStillDoesNotWork() {
-        application("late1").run(context -> assertThat(context)
-                .getFailure()
-                .cause()
-                .isInstanceOf(ComponentInitException.class)
-                .hasMessageContaining("late2"));
+        application("late1")
+                .run(context -> assertThat(context)
+                        .getFailure()
+                        .cause()
+                        .isInstanceOf(ComponentInitException.class)
+                        .hasMessageContaining("late2"));
     }
 }

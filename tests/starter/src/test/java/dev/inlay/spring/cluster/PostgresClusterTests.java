@@ -1,6 +1,5 @@
 package dev.inlay.spring.cluster;
 
-import dev.inlay.internal.boot.ManagedRuntime;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
@@ -10,6 +9,7 @@ import dev.inlay.actor.ActorClient;
 import dev.inlay.error.ActorError;
 import dev.inlay.error.InlayException;
 import dev.inlay.internal.actor.RawActorClient;
+import dev.inlay.internal.boot.ManagedRuntime;
 import dev.inlay.internal.pubsub.RawTopicClient;
 import dev.inlay.internal.pubsub.SubscriptionStatus;
 import dev.inlay.job.JobClient;
@@ -323,8 +323,7 @@ class PostgresClusterTests {
                 + " grant select, insert, update, delete on all tables in schema public to clerk");
         user = "clerk";
 
-        assertThat(ManagedRuntime.of(start(Worker.class, "worker", "b")
-                        .getBean(InlayRuntime.class))
+        assertThat(ManagedRuntime.of(start(Worker.class, "worker", "b").getBean(InlayRuntime.class))
                         .clusterStatus()
                         .hasLease())
                 .isTrue();
@@ -352,7 +351,9 @@ class PostgresClusterTests {
 
         postgres.close();
         await().atMost(LIMIT)
-                .until(() -> !ManagedRuntime.of(shop.getBean(InlayRuntime.class)).clusterStatus().hasLease());
+                .until(() -> !ManagedRuntime.of(shop.getBean(InlayRuntime.class))
+                        .clusterStatus()
+                        .hasLease());
 
         actuator.get(503, "/health/inlay/inlay-cluster")
                 .jsonPath("details.secondsWithoutLease")
@@ -368,8 +369,7 @@ class PostgresClusterTests {
         ConfigurableApplicationContext old = start(Billing.class, "billing", "a");
         InlayRuntime runtime = old.getBean(InlayRuntime.class);
         // It stays a member but takes no events, so the old instance gets all of them.
-        ManagedRuntime.of(start(BillingWithRefunds.class, "billing", "b")
-                .getBean(InlayRuntime.class))
+        ManagedRuntime.of(start(BillingWithRefunds.class, "billing", "b").getBean(InlayRuntime.class))
                 .stopInbound()
                 .block(LIMIT);
 

@@ -160,33 +160,38 @@ class ActorInjectionTests {
     @ParameterizedTest
     @ValueSource(classes = {MissingField.class, MissingSetter.class})
     void aMissingBeanFailsTheStart(Class<?> actor) {
-        application(actor).run(context -> assertThat(context)
-                .getFailure()
-                .isInstanceOf(UnsatisfiedDependencyException.class)
-                .hasMessageContainingAll(actor.getName(), "java.lang.Thread"));
+        application(actor)
+                .run(context -> assertThat(context)
+                        .getFailure()
+                        .isInstanceOf(UnsatisfiedDependencyException.class)
+                        .hasMessageContainingAll(actor.getName(), "java.lang.Thread"));
     }
 
     @Test
     void aMissingPropertyFailsTheStart() {
-        application(MissingProperty.class).run(context -> assertThat(context)
-                .getFailure()
-                .hasMessageContainingAll(MissingProperty.class.getName(), "till.missing"));
+        application(MissingProperty.class)
+                .run(context -> assertThat(context)
+                        .getFailure()
+                        .hasMessageContainingAll(MissingProperty.class.getName(), "till.missing"));
     }
 
     @Test
     void theContextIsOnlyForTheConstructor() {
-        application(ContextField.class).run(context -> assertThat(context)
-                .getFailure()
-                .isInstanceOf(InvalidActorException.class)
-                .hasMessageContaining("context asks for an ActorContext (expected: a parameter of the constructor)"));
+        application(ContextField.class)
+                .run(context -> assertThat(context)
+                        .getFailure()
+                        .isInstanceOf(InvalidActorException.class)
+                        .hasMessageContaining(
+                                "context asks for an ActorContext (expected: a parameter of the constructor)"));
     }
 
     @Test
     void aFinalClassThatNeedsAProxyFailsTheStart() {
-        application(FinalWithProxy.class).run(context -> assertThat(context)
-                .getFailure()
-                .isInstanceOf(InvalidActorException.class)
-                .hasMessageContaining("it is final"));
+        application(FinalWithProxy.class)
+                .run(context -> assertThat(context)
+                        .getFailure()
+                        .isInstanceOf(InvalidActorException.class)
+                        .hasMessageContaining("it is final"));
     }
 
     @Test

@@ -133,14 +133,15 @@ class DeclaredJobTests {
                 jobs.blocking().schedule(name, JobOptions.after(Duration.ZERO), 7);
             }
 
-            await().atMost(LIMIT).untilAsserted(() -> assertThat(application.getBean(Calls.class).all)
-                    .containsExactlyInAnyOrder(
-                            "tick",
-                            "any expire-cart-1 7",
-                            "exact",
-                            "offer expire-offer-2",
-                            "any expire-* 7",
-                            "literal"));
+            await().atMost(LIMIT)
+                    .untilAsserted(() -> assertThat(application.getBean(Calls.class).all)
+                            .containsExactlyInAnyOrder(
+                                    "tick",
+                                    "any expire-cart-1 7",
+                                    "exact",
+                                    "offer expire-offer-2",
+                                    "any expire-* 7",
+                                    "literal"));
         }
     }
 

@@ -180,8 +180,8 @@ class DurableDeclarationTests {
     @Test
     void withoutEnableSchedulingNothingIsScheduled(CapturedOutput log) {
         runner.withBean(Reports.class)
-                .run(context ->
-                        assertThat(context.getBean(JobMethodKind.class).declared()).isEmpty());
+                .run(context -> assertThat(context.getBean(JobMethodKind.class).declared())
+                        .isEmpty());
 
         assertThat(log).contains("does not run the @Scheduled method 'Reports.send'");
     }

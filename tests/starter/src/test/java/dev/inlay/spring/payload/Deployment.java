@@ -1,12 +1,12 @@
 package dev.inlay.spring.payload;
 
-import dev.inlay.internal.boot.ManagedRuntime;
 import static org.awaitility.Awaitility.await;
 
 import dev.inlay.InlayRuntime;
 import dev.inlay.RuntimeOptions;
 import dev.inlay.codec.JsonCodec;
 import dev.inlay.internal.app.AppOptions;
+import dev.inlay.internal.boot.ManagedRuntime;
 import dev.inlay.internal.boot.RuntimeBuilder;
 import dev.inlay.internal.network.ApiServers;
 import dev.inlay.internal.network.app.AppChannels;

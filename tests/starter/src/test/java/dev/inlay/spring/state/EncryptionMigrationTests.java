@@ -1,6 +1,5 @@
 package dev.inlay.spring.state;
 
-import dev.inlay.internal.boot.ManagedRuntime;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
@@ -20,6 +19,7 @@ import dev.inlay.component.local.internal.secret.FileSecretStoreFactory;
 import dev.inlay.component.redis.internal.RedisStateStoreFactory;
 import dev.inlay.component.sqlite.internal.SqliteStateStoreFactory;
 import dev.inlay.internal.app.AppHealth;
+import dev.inlay.internal.boot.ManagedRuntime;
 import dev.inlay.internal.boot.RuntimeBuilder;
 import dev.inlay.internal.component.ComponentLookup;
 import dev.inlay.internal.component.reload.ReloadListener;
@@ -231,7 +231,8 @@ class EncryptionMigrationTests {
         String key = "shop||dapr.internal.default.shop.workflow||7||metadata";
         put(key, keys.encrypt("counters"));
         start(store("statestore"));
-        ComponentLookup components = ManagedRuntime.of(Objects.requireNonNull(runtime)).api(mock()).components();
+        ComponentLookup components =
+                ManagedRuntime.of(Objects.requireNonNull(runtime)).api(mock()).components();
         ActorStateAccess actors = new ActorStateAccess(
                 new ActorStore(components, "statestore"), components, ResiliencyPolicies.none(), Telemetry.none());
 
@@ -486,7 +487,9 @@ class EncryptionMigrationTests {
         InlayRuntime started =
                 (reloads ? builder.hotReload(mock(ReloadListener.class), Duration.ofMillis(100)) : builder).build();
         runtime = started;
-        started.start().then(ManagedRuntime.of(started).startInbound(AppHealth.alwaysHealthy())).block(LIMIT);
+        started.start()
+                .then(ManagedRuntime.of(started).startInbound(AppHealth.alwaysHealthy()))
+                .block(LIMIT);
         return started.client(StateClient.class).blocking();
     }
 

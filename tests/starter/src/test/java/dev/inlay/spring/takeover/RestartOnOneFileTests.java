@@ -1,10 +1,10 @@
 package dev.inlay.spring.takeover;
 
-import dev.inlay.internal.boot.ManagedRuntime;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import dev.inlay.InlayRuntime;
+import dev.inlay.internal.boot.ManagedRuntime;
 import dev.inlay.job.Job;
 import dev.inlay.spring.apps.ApplicationLauncher;
 import dev.inlay.workflow.BlockingWorkflowClient;
@@ -85,7 +85,8 @@ class RestartOnOneFileTests {
             await().atMost(LIMIT).until(() -> ticks(old) >= before + 3);
             assertThat(ticks(next)).isZero();
             assertThat(result).isNotDone();
-            assertThat(ManagedRuntime.of(next.getBean(InlayRuntime.class)).secondInstanceWarning()).contains("Another instance of 'shop'");
+            assertThat(ManagedRuntime.of(next.getBean(InlayRuntime.class)).secondInstanceWarning())
+                    .contains("Another instance of 'shop'");
 
             old.close();
 

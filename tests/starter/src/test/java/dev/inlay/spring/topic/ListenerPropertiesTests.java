@@ -122,8 +122,9 @@ class ListenerPropertiesTests {
                 context.getBean(PublishClient.class).blocking().publish("pubsub", "parcels", parcel);
             }
 
-            await().atMost(LIMIT).untilAsserted(() -> assertThat(context.getBean(Parcels.class).handled)
-                    .containsExactly("good", "poison", "poison"));
+            await().atMost(LIMIT)
+                    .untilAsserted(() -> assertThat(context.getBean(Parcels.class).handled)
+                            .containsExactly("good", "poison", "poison"));
         }
     }
 

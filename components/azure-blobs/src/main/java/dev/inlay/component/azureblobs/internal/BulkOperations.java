@@ -98,7 +98,8 @@ final class BulkOperations {
             }
             Map<String, String> metadata = Map.of("contentType", item.text("contentType"));
             tasks.add(new Task(
-                    name, () -> blobs.put(name, data == null ? blobs.read(source) : data.getBytes(UTF_8), metadata)
+                    name,
+                    () -> blobs.put(name, data == null ? blobs.read(source) : data.getBytes(UTF_8), metadata)
                             .thenReturn(Map.of("blobURL", container.url(name)))));
         }
         if (tasks.isEmpty()) {

@@ -128,14 +128,18 @@ final class Container {
     }
 
     Mono<Content> get(String blob) {
-        return calls.repeatable(0, client -> client.getBlobAsyncClient(blob)
-                .downloadStreamWithResponse(null, null, null, false)
-                .flatMap(response -> FluxUtil.collectBytesInByteBufferStream(response.getValue())
-                        .map(bytes -> new Content(
-                                bytes,
-                                response.getDeserializedHeaders().getETag(),
-                                Objects.requireNonNullElse(
-                                        response.getDeserializedHeaders().getMetadata(), Map.of())))));
+        return calls.repeatable(
+                0,
+                client -> client.getBlobAsyncClient(blob)
+                        .downloadStreamWithResponse(null, null, null, false)
+                        .flatMap(response -> FluxUtil.collectBytesInByteBufferStream(response.getValue())
+                                .map(bytes -> new Content(
+                                        bytes,
+                                        response.getDeserializedHeaders().getETag(),
+                                        Objects.requireNonNullElse(
+                                                response.getDeserializedHeaders()
+                                                        .getMetadata(),
+                                                Map.of())))));
     }
 
     /** Succeeds if there is no such blob, and so can be repeated. */

@@ -58,10 +58,12 @@ final class QueueReader {
                         stopped.tryEmitEmpty();
                     })
                     .then(Mono.never());
-            Mono<Void> loop = calls.repeatable(0, client -> client.receiveMessages(1, visibility)
-                            .byPage()
-                            .take(1)
-                            .next())
+            Mono<Void> loop = calls.repeatable(
+                            0,
+                            client -> client.receiveMessages(1, visibility)
+                                    .byPage()
+                                    .take(1)
+                                    .next())
                     .flatMap(page -> page.getValue().isEmpty()
                             ? Mono.delay(polling, time.scheduler())
                                     .takeUntilOther(stopped.asMono())

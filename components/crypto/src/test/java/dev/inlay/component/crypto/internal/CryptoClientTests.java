@@ -96,9 +96,10 @@ class CryptoClientTests {
     /** Emits one buffer again and again, with new content. */
     private static Flux<ByteBuffer> pieces(byte[] data, int size) {
         ByteBuffer reused = ByteBuffer.allocateDirect(size);
-        return Flux.range(0, (data.length + size - 1) / size).map(number -> reused.clear()
-                .put(data, number * size, Math.min(size, data.length - number * size))
-                .flip());
+        return Flux.range(0, (data.length + size - 1) / size)
+                .map(number -> reused.clear()
+                        .put(data, number * size, Math.min(size, data.length - number * size))
+                        .flip());
     }
 
     private static Mono<byte[]> joined(Flux<ByteBuffer> stream) {
@@ -123,8 +124,9 @@ class CryptoClientTests {
     private static void assertRejected(byte[] message, CryptoError code, String text) {
         ByteArrayOutputStream written = new ByteArrayOutputStream();
         assertThatThrownBy(() -> crypto.blocking().decrypt(VAULT, new ByteArrayInputStream(message), written))
-                .isInstanceOfSatisfying(InlayException.class, error -> assertThat(error.wireMessage())
-                        .endsWith(text));
+                .isInstanceOfSatisfying(
+                        InlayException.class,
+                        error -> assertThat(error.wireMessage()).endsWith(text));
         assertThat(written.toByteArray()).isEqualTo(data(written.size() / SEGMENT * SEGMENT));
         for (Mono<?> call :
                 List.of(crypto.decrypt(VAULT, message), joined(crypto.decrypt(VAULT, pieces(message, 999))))) {

@@ -112,9 +112,11 @@ class ProviderPolicyTests {
         vault.outages.set(3);
         assertThat(failureOf(crypto.decrypt("vault", message))).hasMessageEndingWith("the vault is down");
         String count = "dapr_component_crypto_count\\{.*component=\"vault\".*operation=\"crypto_op\",success=";
-        Awaitility.await().atMost(Calls.TIMEOUT).untilAsserted(() -> assertThat(metrics.scrape())
-                .containsPattern(count + "\"true\"} 1")
-                .containsPattern(count + "\"false\"} 3"));
+        Awaitility.await()
+                .atMost(Calls.TIMEOUT)
+                .untilAsserted(() -> assertThat(metrics.scrape())
+                        .containsPattern(count + "\"true\"} 1")
+                        .containsPattern(count + "\"false\"} 3"));
     }
 
     @Test

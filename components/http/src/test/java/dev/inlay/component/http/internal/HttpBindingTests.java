@@ -294,8 +294,9 @@ class HttpBindingTests extends OutputBindingKit {
 
         assertThat(failureOf(binding().invoke(missing)))
                 .hasMessage("received status code 404")
-                .isInstanceOfSatisfying(BindingException.class, failure -> assertThat(failure.metadata())
-                        .containsEntry("statusCode", "404"));
+                .isInstanceOfSatisfying(
+                        BindingException.class,
+                        failure -> assertThat(failure.metadata()).containsEntry("statusCode", "404"));
         assertThat(call("get", Map.of("X-Status", "404", "errorIfNot2XX", "false"))
                         .metadata())
                 .containsEntry("status", "404 Not Found");

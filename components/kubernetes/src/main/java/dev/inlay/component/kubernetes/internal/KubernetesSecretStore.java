@@ -33,7 +33,9 @@ final class KubernetesSecretStore implements SecretStore {
      * @param defaultNamespace the namespace of requests without one; empty if there is none
      */
     KubernetesSecretStore(
-            Supplier<PodCredentials> access, Function<PodCredentials, KubernetesApiServer> connect, String defaultNamespace) {
+            Supplier<PodCredentials> access,
+            Function<PodCredentials, KubernetesApiServer> connect,
+            String defaultNamespace) {
         this.access = access;
         this.connect = connect;
         this.defaultNamespace = defaultNamespace;

@@ -150,8 +150,9 @@ class KubernetesNameResolverTests implements Dns {
         List<Throwable> failures = new ArrayList<>();
         resolver.resolve("orders", "shop").subscribe(found -> {}, failures::add);
         clock.advanceTimeBy(LIMIT);
-        assertThat(failures).singleElement().satisfies(error -> assertThat(error)
-                .hasMessage("no DNS server"));
+        assertThat(failures)
+                .singleElement()
+                .satisfies(error -> assertThat(error).hasMessage("no DNS server"));
         assertThat(questions).hasSize(3);
 
         pods("10.0.0.1");

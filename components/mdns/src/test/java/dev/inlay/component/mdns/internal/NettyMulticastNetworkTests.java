@@ -62,8 +62,9 @@ class NettyMulticastNetworkTests {
         assertThat(await(client.registeredAppIds())).contains(appId);
 
         await(orders.unregister());
-        Awaitility.await().atMost(LIMIT).until(() -> await(client.resolve(appId, ""))
-                .isEmpty());
+        Awaitility.await()
+                .atMost(LIMIT)
+                .until(() -> await(client.resolve(appId, "")).isEmpty());
     }
 
     @Test
@@ -85,8 +86,9 @@ class NettyMulticastNetworkTests {
             Message answer = new Message(Arrays.copyOf(received.getData(), received.getLength()));
             assertThat(answer.getHeader().getID()).isEqualTo(7);
             assertThat(answer.getSection(Section.QUESTION)).hasSize(1);
-            assertThat(answer.getSection(Section.ANSWER)).isNotEmpty().allSatisfy(record -> assertThat(record.getTTL())
-                    .isLessThanOrEqualTo(10));
+            assertThat(answer.getSection(Section.ANSWER))
+                    .isNotEmpty()
+                    .allSatisfy(record -> assertThat(record.getTTL()).isLessThanOrEqualTo(10));
         }
     }
 

@@ -65,11 +65,13 @@ class PacketsTests {
     @Test
     void aQuestionMayAskForAnAnswerToOneself() {
         byte[] asked = RecordedPackets.LOOK_UP.clone();
-        assertThat(query(asked).questions()).singleElement().satisfies(question -> assertThat(question.wantsUnicast())
-                .isFalse());
+        assertThat(query(asked).questions())
+                .singleElement()
+                .satisfies(question -> assertThat(question.wantsUnicast()).isFalse());
         asked[asked.length - 2] |= (byte) 0x80;
-        assertThat(query(asked).questions()).singleElement().satisfies(question -> assertThat(question.wantsUnicast())
-                .isTrue());
+        assertThat(query(asked).questions())
+                .singleElement()
+                .satisfies(question -> assertThat(question.wantsUnicast()).isTrue());
     }
 
     @Test

@@ -36,7 +36,10 @@ final class RateLimitMiddleware implements HttpMiddleware {
             if (!bucket.accepted()) {
                 request.body().release();
                 return Mono.just(withLimitHeaders(
-                        MiddlewareResponses.text(429, "You have reached maximum request limit."), request, connection, bucket));
+                        MiddlewareResponses.text(429, "You have reached maximum request limit."),
+                        request,
+                        connection,
+                        bucket));
             }
             return next.apply(request).map(answer -> withLimitHeaders(answer, request, connection, bucket));
         });

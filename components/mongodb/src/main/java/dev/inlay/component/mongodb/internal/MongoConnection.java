@@ -111,9 +111,15 @@ final class MongoConnection {
 
     /** What the primary says about itself; with a direct connection, that server. */
     Mono<BsonDocument> hello(ErrorCode code) {
-        return call(code, 0, collection -> ready().client
-                .getDatabase(collection.getNamespace().getDatabaseName())
-                .runCommand(new BsonDocument("hello", new BsonInt32(1)), ReadPreference.primary(), BsonDocument.class));
+        return call(
+                code,
+                0,
+                collection -> ready().client
+                        .getDatabase(collection.getNamespace().getDatabaseName())
+                        .runCommand(
+                                new BsonDocument("hello", new BsonInt32(1)),
+                                ReadPreference.primary(),
+                                BsonDocument.class));
     }
 
     /** Another collection of the same database, for an operation of {@link #call}. */

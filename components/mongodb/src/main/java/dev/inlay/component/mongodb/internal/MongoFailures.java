@@ -98,14 +98,13 @@ record MongoFailures(MongoMetadata metadata) {
             return server() + " refuses the user or password (cure: correct them; a user of another database than "
                     + metadata.namespace().getDatabaseName() + " needs an option as authSource=admin)";
         }
-        String advice =
-                switch (failure.getCode()) {
-                    case UNAUTHORIZED ->
-                        " (expected: a user with the role readWrite on "
-                                + metadata.namespace().getDatabaseName() + ")";
-                    case INDEX_OPTIONS_CONFLICT -> " (cure: drop the index on _ttl, so that it is created anew)";
-                    default -> "";
-                };
+        String advice = switch (failure.getCode()) {
+            case UNAUTHORIZED ->
+                " (expected: a user with the role readWrite on "
+                        + metadata.namespace().getDatabaseName() + ")";
+            case INDEX_OPTIONS_CONFLICT -> " (cure: drop the index on _ttl, so that it is created anew)";
+            default -> "";
+        };
         return server() + ": " + reason(failure) + advice;
     }
 

@@ -148,9 +148,13 @@ final class MongoStateStore implements StateStore, IndexedStore {
 
     @Override
     public Mono<StoredValue> get(StoreGet request) {
-        return connection.call(StateError.GET, OPERATION_SIZE, collection -> Mono.from(
-                        collection.find(alive(StateFilters.key(request.key()))).first())
-                .map(MongoDocuments::read));
+        return connection.call(
+                StateError.GET,
+                OPERATION_SIZE,
+                collection -> Mono.from(collection
+                                .find(alive(StateFilters.key(request.key())))
+                                .first())
+                        .map(MongoDocuments::read));
     }
 
     @Override
@@ -228,19 +232,24 @@ final class MongoStateStore implements StateStore, IndexedStore {
     }
 
     private Mono<List<String>> keys(Bson filter) {
-        return connection.call(StateError.GET, OPERATION_SIZE, collection -> Flux.from(find(collection, alive(filter))
-                        .projection(Projections.include(ID))
-                        .sort(Sorts.ascending(ID))
-                        .limit(PAGE_KEYS))
-                .map(MongoDocuments::key)
-                .collectList());
+        return connection.call(
+                StateError.GET,
+                OPERATION_SIZE,
+                collection -> Flux.from(find(collection, alive(filter))
+                                .projection(Projections.include(ID))
+                                .sort(Sorts.ascending(ID))
+                                .limit(PAGE_KEYS))
+                        .map(MongoDocuments::key)
+                        .collectList());
     }
 
     @Override
     public Mono<Long> deleteWithPrefix(String prefix) {
-        return connection.call(StateError.DELETE, OPERATION_SIZE, collection -> Mono.from(
-                        collection.deleteMany(alive(StateFilters.directlyBelow(prefix))))
-                .map(DeleteResult::getDeletedCount));
+        return connection.call(
+                StateError.DELETE,
+                OPERATION_SIZE,
+                collection -> Mono.from(collection.deleteMany(alive(StateFilters.directlyBelow(prefix))))
+                        .map(DeleteResult::getDeletedCount));
     }
 
     @Override

@@ -72,8 +72,10 @@ record MongoWorkflowIndex(MongoConnection connection, MongoMetadata metadata, St
                 new IndexModel(Indexes.ascending(APP, STATUS, CREATED, INSTANCE)),
                 new IndexModel(Indexes.ascending(APP, TERMS, CREATED, INSTANCE)),
                 new IndexModel(Indexes.ascending(APP, PURGED)));
-        return checked.then(this.<Void>call(0, collection -> Flux.from(collection.createIndexes(indexes))
-                        .then()))
+        return checked.then(this.<Void>call(
+                        0,
+                        collection ->
+                                Flux.from(collection.createIndexes(indexes)).then()))
                 .thenReturn(this);
     }
 
@@ -101,25 +103,29 @@ record MongoWorkflowIndex(MongoConnection connection, MongoMetadata metadata, St
     @Override
     public Mono<Map<String, Long>> revisions(List<String> instanceIds) {
         Bson filter = Filters.in(ID, instanceIds.stream().map(this::key).toList());
-        return call(READ_BYTES, collection -> Flux.from(
-                        collection.find(filter).projection(Projections.include(INSTANCE, REVISION)))
-                .collectMap(found -> found.getString(INSTANCE), found -> found.getLong(REVISION)));
+        return call(
+                READ_BYTES,
+                collection -> Flux.from(collection.find(filter).projection(Projections.include(INSTANCE, REVISION)))
+                        .collectMap(found -> found.getString(INSTANCE), found -> found.getLong(REVISION)));
     }
 
     @Override
     public Mono<Set<Long>> write(List<Change> changes, Instant now) {
         List<WriteModel<Document>> writes =
                 changes.stream().map(change -> model(change, now)).toList();
-        Mono<Integer> count = call(changes.stream().mapToLong(Change::bytes).sum(), collection -> Mono.from(
-                        collection.bulkWrite(writes, new BulkWriteOptions().ordered(false)))
-                .map(result -> result.getModifiedCount() + result.getUpserts().size()));
+        Mono<Integer> count = call(
+                changes.stream().mapToLong(Change::bytes).sum(),
+                collection -> Mono.from(collection.bulkWrite(writes, new BulkWriteOptions().ordered(false)))
+                        .map(result ->
+                                result.getModifiedCount() + result.getUpserts().size()));
         // The result does not say which ones have missed.
         return count.flatMap(applied -> applied == changes.size()
                 ? Mono.just(changes.stream().map(Change::revision).collect(Collectors.toSet()))
-                : revisions(changes.stream().map(Change::instanceId).toList()).map(stored -> changes.stream()
-                        .filter(change -> Objects.equals(stored.get(change.instanceId()), change.revision()))
-                        .map(Change::revision)
-                        .collect(Collectors.toSet())));
+                : revisions(changes.stream().map(Change::instanceId).toList())
+                        .map(stored -> changes.stream()
+                                .filter(change -> Objects.equals(stored.get(change.instanceId()), change.revision()))
+                                .map(Change::revision)
+                                .collect(Collectors.toSet())));
     }
 
     private WriteModel<Document> model(Change change, Instant now) {
@@ -180,22 +186,28 @@ record MongoWorkflowIndex(MongoConnection connection, MongoMetadata metadata, St
             conditions.add(Filters.in(STATUS, filter.statuses()));
         }
         filter.tags().forEach(tag -> conditions.add(Filters.eq(TERMS, tag)));
-        return call(READ_BYTES, collection -> Flux.from(collection
-                        .find(Filters.and(conditions))
-                        .sort(Sorts.descending(CREATED, INSTANCE))
-                        .limit(limit)
-                        .maxTime(metadata.timeout().toMillis(), TimeUnit.MILLISECONDS))
-                .map(MongoWorkflowIndex::decode)
-                .collectList());
+        return call(
+                READ_BYTES,
+                collection -> Flux.from(collection
+                                .find(Filters.and(conditions))
+                                .sort(Sorts.descending(CREATED, INSTANCE))
+                                .limit(limit)
+                                .maxTime(metadata.timeout().toMillis(), TimeUnit.MILLISECONDS))
+                        .map(MongoWorkflowIndex::decode)
+                        .collectList());
     }
 
     @Override
     public Mono<Void> deleteTombstones(Instant before) {
         Bson old = Filters.and(Filters.eq(APP, app), Filters.lt(PURGED, WorkflowRow.micros(before)));
-        Mono<List<String>> found = call(READ_BYTES, collection -> Flux.from(
-                        collection.find(old).projection(Projections.include(ID)).limit(MAX_BATCH))
-                .map(tombstone -> tombstone.getString(ID))
-                .collectList());
+        Mono<List<String>> found = call(
+                READ_BYTES,
+                collection -> Flux.from(collection
+                                .find(old)
+                                .projection(Projections.include(ID))
+                                .limit(MAX_BATCH))
+                        .map(tombstone -> tombstone.getString(ID))
+                        .collectList());
         return found.filter(keys -> !keys.isEmpty())
                 .flatMap(keys -> this.<Object>call(
                         READ_BYTES, collection -> collection.deleteMany(Filters.and(Filters.in(ID, keys), old))))

@@ -90,12 +90,13 @@ final class MqttClient {
                     e);
         }
         boolean retain = retains(metadata.getOrDefault(MqttSettings.RETAIN, ""));
-        Mono<Void> publication = Mono.fromCallable(this::producer).flatMap(connection -> connection
-                .publish(topic, payload, retain)
-                .timeout(
-                        PUBLISH_LIMIT,
-                        Mono.error(() -> late(connection)),
-                        time.uncontrolled().scheduler()));
+        Mono<Void> publication = Mono.fromCallable(this::producer)
+                .flatMap(connection -> connection
+                        .publish(topic, payload, retain)
+                        .timeout(
+                                PUBLISH_LIMIT,
+                                Mono.error(() -> late(connection)),
+                                time.uncontrolled().scheduler()));
         return publications.run(payload.length, publication).publishOn(time.scheduler());
     }
 

@@ -142,14 +142,13 @@ final class MqttConnection {
             return new IOException("cannot connect to the MQTT server at " + settings.url() + ": " + reason(error));
         }
         Mqtt3ConnAckReturnCode code = refusal.getMqttMessage().getReturnCode();
-        String reason =
-                switch (code) {
-                    case BAD_USER_NAME_OR_PASSWORD, NOT_AUTHORIZED ->
-                        "not authorized (check the user and password in 'url', and the client certificate)";
-                    case IDENTIFIER_REJECTED -> "the id is not allowed (set 'consumerID' and 'producerID')";
-                    case UNSUPPORTED_PROTOCOL_VERSION -> "it does not speak MQTT 3.1.1";
-                    default -> "it is unavailable";
-                };
+        String reason = switch (code) {
+            case BAD_USER_NAME_OR_PASSWORD, NOT_AUTHORIZED ->
+                "not authorized (check the user and password in 'url', and the client certificate)";
+            case IDENTIFIER_REJECTED -> "the id is not allowed (set 'consumerID' and 'producerID')";
+            case UNSUPPORTED_PROTOCOL_VERSION -> "it does not speak MQTT 3.1.1";
+            default -> "it is unavailable";
+        };
         return new RefusedException(
                 "the MQTT server at " + settings.url() + " has refused client '" + clientId + "': " + reason,
                 code != Mqtt3ConnAckReturnCode.SERVER_UNAVAILABLE);

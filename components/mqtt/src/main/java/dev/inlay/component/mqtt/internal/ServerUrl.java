@@ -51,14 +51,13 @@ record ServerUrl(
         if (!url.matches()) {
             throw invalid();
         }
-        Transport transport =
-                switch (part(url, "scheme").toLowerCase(Locale.ROOT)) {
-                    case "tcp", "mqtt" -> Transport.TCP;
-                    case "ssl", "tls", "tcps", "mqtts" -> Transport.TLS;
-                    case "ws" -> Transport.WS;
-                    case "wss" -> Transport.WSS;
-                    default -> throw invalid();
-                };
+        Transport transport = switch (part(url, "scheme").toLowerCase(Locale.ROOT)) {
+            case "tcp", "mqtt" -> Transport.TCP;
+            case "ssl", "tls", "tcps", "mqtts" -> Transport.TLS;
+            case "ws" -> Transport.WS;
+            case "wss" -> Transport.WSS;
+            default -> throw invalid();
+        };
         int port = part(url, "port").isEmpty() ? transport.port : Integer.parseInt(part(url, "port"));
         if (port < 1 || port > MAX_PORT) {
             throw invalid();

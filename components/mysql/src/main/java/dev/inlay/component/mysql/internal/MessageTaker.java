@@ -46,7 +46,8 @@ record MessageTaker(MessageSchema schema, JsonCodec json, Duration lease) {
     private record Loaded(int attempts, boolean isDue, TakenMessages.Entry entry) {}
 
     /** See {@link MessageStore#take}. */
-    Collection<TakenMessages> take(Session session, int group, String topic, String name, int limit, int messages, long bytes)
+    Collection<TakenMessages> take(
+            Session session, int group, String topic, String name, int limit, int messages, long bytes)
             throws SQLException {
         String lock = "select topic = ? and name = ? from " + schema.groups() + " where id = " + group + " for update";
         if (!Boolean.TRUE.equals(session.queryFirst(lock, row -> row.require(0, Boolean.class), topic, name))) {

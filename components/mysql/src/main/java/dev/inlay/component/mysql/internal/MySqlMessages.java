@@ -134,7 +134,8 @@ final class MySqlMessages implements MessageStore {
     }
 
     @Override
-    public Mono<Collection<TakenMessages>> take(int group, String topic, String name, int limit, int messages, long bytes) {
+    public Mono<Collection<TakenMessages>> take(
+            int group, String topic, String name, int limit, int messages, long bytes) {
         return database.transaction(0, session -> taker.take(session, group, topic, name, limit, messages, bytes));
     }
 

@@ -76,7 +76,8 @@ final class QueryMessages {
         if (!item.getError().isEmpty()) {
             return StoreGetResult.failed(item.getKey(), new IllegalStateException(item.getError()));
         }
-        StoredValue value = PluggableStateMessages.value(item.getData(), item.getEtag(), item.getContentType(), Map.of());
+        StoredValue value =
+                PluggableStateMessages.value(item.getData(), item.getEtag(), item.getContentType(), Map.of());
         return value == null
                 ? StoreGetResult.failed(item.getKey(), new IllegalStateException("the component sent no value"))
                 : StoreGetResult.found(item.getKey(), value);

@@ -98,10 +98,11 @@ class ProcessConnectionTests {
         store.init().block(LIMIT);
         process.stop();
 
-        await().atMost(LIMIT).untilAsserted(() -> assertThatThrownBy(() -> write("k"))
-                .satisfies(failure -> assertThat(Exceptions.unwrap(failure))
-                        .isInstanceOf(ConnectException.class)
-                        .hasMessageContaining("acme.sock")));
+        await().atMost(LIMIT)
+                .untilAsserted(() -> assertThatThrownBy(() -> write("k"))
+                        .satisfies(failure -> assertThat(Exceptions.unwrap(failure))
+                                .isInstanceOf(ConnectException.class)
+                                .hasMessageContaining("acme.sock")));
         assertThatThrownBy(() -> store.ping().block(LIMIT)).hasCauseInstanceOf(IOException.class);
     }
 
@@ -112,8 +113,9 @@ class ProcessConnectionTests {
                 ComponentProcess.manifest(folder, "secretstores.acme").create(SecretStore.class);
 
         assertThatThrownBy(() -> secrets.init().block(LIMIT))
-                .isInstanceOfSatisfying(InvalidComponentException.class, failure -> assertThat(failure.isPermanent())
-                        .isTrue())
+                .isInstanceOfSatisfying(
+                        InvalidComponentException.class,
+                        failure -> assertThat(failure.isPermanent()).isTrue())
                 .hasMessageContaining("acme.sock does not serve components of this category")
                 .hasMessageContaining("dapr.proto.components.v1.SecretStore");
         secrets.close().block(LIMIT);

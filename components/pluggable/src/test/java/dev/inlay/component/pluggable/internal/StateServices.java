@@ -181,12 +181,13 @@ final class StateServices {
 
         @Override
         public void get(GetRequest request, StreamObserver<GetResponse> observer) {
-            Mono<GetResponse> found = store.get(StateServices.get(request)).map(value -> GetResponse.newBuilder()
-                    .setData(ByteString.copyFrom(value.value().bytes()))
-                    .setEtag(etag(value))
-                    .setContentType(contentType(value))
-                    .putAllMetadata(metadata(value))
-                    .build());
+            Mono<GetResponse> found = store.get(StateServices.get(request))
+                    .map(value -> GetResponse.newBuilder()
+                            .setData(ByteString.copyFrom(value.value().bytes()))
+                            .setEtag(etag(value))
+                            .setContentType(contentType(value))
+                            .putAllMetadata(metadata(value))
+                            .build());
             respond(found.defaultIfEmpty(GetResponse.getDefaultInstance()), observer);
         }
 

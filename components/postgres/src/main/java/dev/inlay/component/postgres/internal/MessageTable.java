@@ -148,7 +148,8 @@ final class MessageTable implements MessageStore {
     }
 
     @Override
-    public Mono<Collection<TakenMessages>> take(int group, String topic, String name, int limit, int messages, long bytes) {
+    public Mono<Collection<TakenMessages>> take(
+            int group, String topic, String name, int limit, int messages, long bytes) {
         List<Object> parameters = new ArrayList<>(List.of(
                 group, limit, seconds(lease), ThreadLocalRandom.current().nextInt(), messages, bytes, topic, name));
         String statement = sql.take();

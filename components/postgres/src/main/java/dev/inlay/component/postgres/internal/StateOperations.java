@@ -149,10 +149,11 @@ abstract class StateOperations implements StateStore {
         return Mono.defer(() -> {
             QueryStatement statement = QueryStatement.of(table, query);
             int limit = query.limit();
-            Mono<List<StoreGetResult>> found = search(statement.sortedAsText()).flatMap(page -> TimeOrder.window(
-                            query, statement.offset(), page, seconds -> count(statement.count(seconds)))
-                    .flatMap(window -> search(statement.sortedByTime(window)))
-                    .defaultIfEmpty(page));
+            Mono<List<StoreGetResult>> found = search(statement.sortedAsText())
+                    .flatMap(page -> TimeOrder.window(
+                                    query, statement.offset(), page, seconds -> count(statement.count(seconds)))
+                            .flatMap(window -> search(statement.sortedByTime(window)))
+                            .defaultIfEmpty(page));
             return reported(StateError.QUERY, found)
                     .map(items -> limit > 0 && items.size() > limit
                             ? new StateQueryResult(

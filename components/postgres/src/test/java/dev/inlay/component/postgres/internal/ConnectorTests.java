@@ -37,8 +37,9 @@ class ConnectorTests {
                         .failsWithin(Duration.ofMinutes(1))
                         .withThrowableThat()
                         .havingCause()
-                        .isInstanceOfSatisfying(DatabaseException.class, failure -> assertThat(failure.isRetryable())
-                                .isTrue());
+                        .isInstanceOfSatisfying(
+                                DatabaseException.class,
+                                failure -> assertThat(failure.isRetryable()).isTrue());
             } finally {
                 Calls.await(store.close());
             }

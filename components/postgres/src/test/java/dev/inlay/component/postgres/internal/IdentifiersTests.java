@@ -41,7 +41,8 @@ class IdentifiersTests {
 
     @Test
     void aChannelIsCutAsTheServerCutsIt() {
-        assertThat(BrokerSchema.withPrefix("s".repeat(60) + ".inlay_").channel()).isEqualTo("s".repeat(60) + "_in");
+        assertThat(BrokerSchema.withPrefix("s".repeat(60) + ".inlay_").channel())
+                .isEqualTo("s".repeat(60) + "_in");
         assertThat(Identifiers.truncate("ä".repeat(40))).isEqualTo("ä".repeat(31));
     }
 }

@@ -183,9 +183,10 @@ final class ClusterJournal {
         return Flux.range(0, entries.size() / size)
                 .flatMap(i -> apply(entries.subList(i * size, (i + 1) * size), reply.get(1)), CONCURRENCY)
                 .then(LuaScript.FINISH.run(
-                        link, () -> new IntegerOutput<>(RedisConnection.CODEC), List.of(journal), arguments -> arguments
-                                .add(reply.get(2))
-                                .add(STAMPS_KEPT_SECONDS)))
+                        link,
+                        () -> new IntegerOutput<>(RedisConnection.CODEC),
+                        List.of(journal),
+                        arguments -> arguments.add(reply.get(2)).add(STAMPS_KEPT_SECONDS)))
                 .then();
     }
 

@@ -125,9 +125,11 @@ record ConsumerGroup(RedisConnection link, String topic, String name) {
                 .concatMap(message -> find(message.getId()), 0);
         Flux<StreamMessage<String, byte[]>> others = status().map(
                         status -> new String((byte[]) status.get(1), StandardCharsets.US_ASCII))
-                .flatMapMany(delivered -> Pages.read(limit, (@Nullable StreamMessage<String, byte[]> last) -> range(
-                                after(last == null ? delivered : last.getId()), "+", PEEK_PAGE)
-                        .collectList()));
+                .flatMapMany(delivered -> Pages.read(
+                        limit,
+                        (@Nullable StreamMessage<String, byte[]> last) -> range(
+                                        after(last == null ? delivered : last.getId()), "+", PEEK_PAGE)
+                                .collectList()));
         return pending.concatWith(others).take(limit);
     }
 

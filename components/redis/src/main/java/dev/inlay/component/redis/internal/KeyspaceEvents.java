@@ -55,7 +55,9 @@ final class KeyspaceEvents {
         return Flux.create(changes -> changes.onDispose(link.use(open -> {
                     Set<String> primaries = open.primaries();
                     return open.withSubscribers(
-                            link.settings(), primaries, nodes -> listen(open, primaries, nodes, keys, changes)
+                            link.settings(),
+                            primaries,
+                            nodes -> listen(open, primaries, nodes, keys, changes)
                                     .then());
                 })
                 .subscribe(null, changes::error, changes::complete)));

@@ -35,10 +35,11 @@ final class RedisClusterStore implements ClusterStore {
 
     @Override
     public Mono<Void> init() {
-        return link.open(() -> ClusterScripts.MEMBERS, opened -> ScriptReply.of(
-                                ClusterScripts.MEMBERS, opened, keys, List.of("format", FORMAT))
-                        .doOnNext(reply -> NewerFormatException.check(
-                                "the Redis key " + names.shared("members"), reply.number(), FORMAT)))
+        return link.open(
+                        () -> ClusterScripts.MEMBERS,
+                        opened -> ScriptReply.of(ClusterScripts.MEMBERS, opened, keys, List.of("format", FORMAT))
+                                .doOnNext(reply -> NewerFormatException.check(
+                                        "the Redis key " + names.shared("members"), reply.number(), FORMAT)))
                 .then(jobLink.openBeside(link));
     }
 

@@ -54,7 +54,9 @@ final class RedisConfigurationStore implements ConfigurationStore {
                 .buffer(PAGE)
                 // MGET has no value for a key of another type.
                 .concatMap(page -> open.call(commands -> commands.mget(page.toArray(String[]::new))), 0)
-                .collect(ConfigurationItems::new, (items, page) -> page.forEach(stored -> add(stored, !keys.isEmpty(), items)))
+                .collect(
+                        ConfigurationItems::new,
+                        (items, page) -> page.forEach(stored -> add(stored, !keys.isEmpty(), items)))
                 .map(ConfigurationItems::asMap));
     }
 

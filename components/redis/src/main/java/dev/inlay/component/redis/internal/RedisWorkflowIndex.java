@@ -165,21 +165,22 @@ final class RedisWorkflowIndex implements WorkflowIndex {
     }
 
     private Mono<Step> step(WorkflowFilter filter) {
-        return candidates(filter).flatMap(positions -> read(positions.stream()
-                        .map(Position::instanceId)
-                        .toList())
-                .map(found -> {
-                    List<WorkflowRow> rows = new ArrayList<>();
-                    for (Position position : positions) {
-                        List<String> fields = found.getOrDefault(position.instanceId(), List.of());
-                        // It may have been purged or replaced since.
-                        WorkflowRow row = fields.size() > 1 ? decode(position.instanceId(), fields) : null;
-                        if (row != null && row.position().equals(position) && filter.matches(row)) {
-                            rows.add(row);
-                        }
-                    }
-                    return new Step(positions, rows);
-                }));
+        return candidates(filter)
+                .flatMap(positions -> read(positions.stream()
+                                .map(Position::instanceId)
+                                .toList())
+                        .map(found -> {
+                            List<WorkflowRow> rows = new ArrayList<>();
+                            for (Position position : positions) {
+                                List<String> fields = found.getOrDefault(position.instanceId(), List.of());
+                                // It may have been purged or replaced since.
+                                WorkflowRow row = fields.size() > 1 ? decode(position.instanceId(), fields) : null;
+                                if (row != null && row.position().equals(position) && filter.matches(row)) {
+                                    rows.add(row);
+                                }
+                            }
+                            return new Step(positions, rows);
+                        }));
     }
 
     private Mono<List<Position>> candidates(WorkflowFilter filter) {

@@ -79,7 +79,9 @@ final class TopicSubscription implements EventSource<StreamEvent> {
         Retry retry = pauses();
         this.backlogs = new BlockedKeys(consumer, engine, delivery, format, retry, time);
         this.acknowledgements = Batcher.<String>builder(
-                        "the consumer group", String::length, ids -> group.acknowledge(ids)
+                        "the consumer group",
+                        String::length,
+                        ids -> group.acknowledge(ids)
                                 .retryWhen(retry)
                                 .takeUntilOther(end.asMono())
                                 .doOnSuccess(done -> ids.forEach(consumer::finish)))

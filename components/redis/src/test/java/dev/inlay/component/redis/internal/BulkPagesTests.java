@@ -103,8 +103,9 @@ class BulkPagesTests {
         operations.add(new StoreDelete("app||0"));
 
         assertThat(Calls.failureOf(store.bulk(operations)))
-                .isInstanceOfSatisfying(BulkStateException.class, failure -> assertThat(failure.failures())
-                        .containsOnlyKeys("app||1"));
+                .isInstanceOfSatisfying(
+                        BulkStateException.class,
+                        failure -> assertThat(failure.failures()).containsOnlyKeys("app||1"));
         assertThat(Calls.await(store.bulkGet(reads(), 1).count())).isEqualTo(KEYS - 1);
     }
 }

@@ -206,10 +206,11 @@ class ClusterJournalTests {
         AtomicInteger confirmed = new AtomicInteger();
 
         Flux.fromIterable(all)
-                .flatMap(actors -> Flux.range(0, 200).concatMap(i -> increment(actors)
-                        .doOnSuccess(done -> confirmed.incrementAndGet())
-                        .onErrorComplete(error ->
-                                error instanceof InlayException known && known.code() == ActorError.ACTIVATION_LOST)))
+                .flatMap(actors -> Flux.range(0, 200)
+                        .concatMap(i -> increment(actors)
+                                .doOnSuccess(done -> confirmed.incrementAndGet())
+                                .onErrorComplete(error -> error instanceof InlayException known
+                                        && known.code() == ActorError.ACTIVATION_LOST)))
                 .blockLast(LIMIT);
 
         assertThat(confirmed).hasPositiveValue();
@@ -237,8 +238,10 @@ class ClusterJournalTests {
 
         whileMigrating(key, () -> {
             saved.onErrorComplete().subscribe();
-            await("a refusal").atMost(LIMIT).until(() -> nodes.stream()
-                    .anyMatch(node -> node.commands().info("errorstats").contains("TRYAGAIN")));
+            await("a refusal")
+                    .atMost(LIMIT)
+                    .until(() -> nodes.stream()
+                            .anyMatch(node -> node.commands().info("errorstats").contains("TRYAGAIN")));
         });
 
         saved.block(LIMIT);

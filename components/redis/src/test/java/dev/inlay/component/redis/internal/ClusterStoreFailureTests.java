@@ -152,16 +152,18 @@ class ClusterStoreFailureTests {
 
             assertThat(lost)
                     .succeedsWithin(Calls.TIMEOUT)
-                    .isInstanceOfSatisfying(StoreException.class, failure -> assertThat(failure.mayBeDone())
-                            .isTrue());
+                    .isInstanceOfSatisfying(
+                            StoreException.class,
+                            failure -> assertThat(failure.mayBeDone()).isTrue());
             assertThat(whenConnected(jobs.claimed())).containsExactly(due);
             assertThat(findsLoss(jobs)).isFalse();
 
             redis.commands().configSet("maxmemory", "1");
             assertThat(failureOf(jobs.create(TestJobs.trigger("more", TestJobs.ofApp("shop"), NOW), true, null, true)))
                     .hasMessageContaining("OOM")
-                    .isInstanceOfSatisfying(StoreException.class, failure -> assertThat(failure.mayBeDone())
-                            .isFalse());
+                    .isInstanceOfSatisfying(
+                            StoreException.class,
+                            failure -> assertThat(failure.mayBeDone()).isFalse());
             await(jobs.finish(due, null));
             assertThat(result(jobs.scan("", 10))).isEmpty();
         }

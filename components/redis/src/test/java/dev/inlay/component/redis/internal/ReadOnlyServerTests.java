@@ -66,16 +66,18 @@ class ReadOnlyServerTests {
                     List.of(client.broker().publish(message), client.broker().ping())) {
                 assertThat(Calls.failureOf(call))
                         .hasMessageContaining("NOREPLICAS")
-                        .isInstanceOfSatisfying(InlayException.class, error -> assertThat(error.isRetryable())
-                                .isTrue());
+                        .isInstanceOfSatisfying(
+                                InlayException.class,
+                                error -> assertThat(error.isRetryable()).isTrue());
             }
 
             primary.commands().configSet("min-replicas-to-write", "0");
             primary.commands().set("orders", "no stream");
             assertThat(Calls.failureOf(client.broker().publish(message)))
                     .hasMessageContaining("WRONGTYPE")
-                    .isInstanceOfSatisfying(InlayException.class, error -> assertThat(error.isRetryable())
-                            .isFalse());
+                    .isInstanceOfSatisfying(
+                            InlayException.class,
+                            error -> assertThat(error.isRetryable()).isFalse());
         }
     }
 
@@ -102,10 +104,11 @@ class ReadOnlyServerTests {
             failover.promote();
 
             traffic.awaitService();
-            await("all connections to leave the replica").until(() -> primary.commands()
-                    .clientList()
-                    .lines()
-                    .noneMatch(client -> client.contains("flags=N") && client.contains("cmd=xreadgroup")));
+            await("all connections to leave the replica")
+                    .until(() -> primary.commands()
+                            .clientList()
+                            .lines()
+                            .noneMatch(client -> client.contains("flags=N") && client.contains("cmd=xreadgroup")));
         }
     }
 }

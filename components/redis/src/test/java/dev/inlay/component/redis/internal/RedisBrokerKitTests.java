@@ -75,8 +75,10 @@ class RedisBrokerKitTests extends MessageBrokerKit {
                             new SubscribeRequest(limit, Subscription.DEAD_LETTER_GROUP, Map.of(), 1, Mono.never()),
                             message -> Mono.empty())
                     .subscribe();
-            Awaitility.await().atMost(Calls.TIMEOUT).until(() -> Long.valueOf(0)
-                    .equals(await(broker.countWaiting(limit, Subscription.DEAD_LETTER_GROUP))));
+            Awaitility.await()
+                    .atMost(Calls.TIMEOUT)
+                    .until(() ->
+                            Long.valueOf(0).equals(await(broker.countWaiting(limit, Subscription.DEAD_LETTER_GROUP))));
             discard.dispose();
             await(broker.publish(letter));
 

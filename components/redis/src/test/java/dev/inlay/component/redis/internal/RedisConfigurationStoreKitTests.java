@@ -240,9 +240,10 @@ class RedisConfigurationStoreKitTests extends ConfigurationStoreKit {
 
         first.kill();
         // Sentinel disconnects the clients of the server that it promotes.
-        Awaitility.await().atMost(Calls.TIMEOUT).ignoreExceptions().until(() -> second.commands()
-                .set("a", "1")
-                .equals("OK"));
+        Awaitility.await()
+                .atMost(Calls.TIMEOUT)
+                .ignoreExceptions()
+                .until(() -> second.commands().set("a", "1").equals("OK"));
 
         eventually(() -> assertThat(view).containsOnlyKeys("a"));
     }

@@ -83,8 +83,9 @@ class RedisMetadataTests {
                         List.of(new RedisAddress("s1", 26379), new RedisAddress("s2", 26379)),
                         new Login("watcher", "w")));
         RedisURI uri = RedisClientBuilder.uri(settings);
-        assertThat(uri.getSentinels()).hasSize(2).allSatisfy(sentinel -> assertThat(usernameOf(sentinel))
-                .isEqualTo("watcher"));
+        assertThat(uri.getSentinels())
+                .hasSize(2)
+                .allSatisfy(sentinel -> assertThat(usernameOf(sentinel)).isEqualTo("watcher"));
         assertThat(usernameOf(uri)).isEqualTo("app");
         assertThat(uri.getDatabase()).isEqualTo(4);
     }
@@ -162,8 +163,9 @@ class RedisMetadataTests {
         Map<String, String> metadata =
                 Map.of("redisHost", "h", "redisType", "cluster", "redisDB", "2", "redisMaxRetries", "3");
         assertThat(RedisMetadata.warnings(checked(metadata)))
-                .satisfiesExactly(warning -> assertThat(warning).contains("'redisDB'"), warning -> assertThat(warning)
-                        .contains("'redisMaxRetries'", "Resiliency"));
+                .satisfiesExactly(
+                        warning -> assertThat(warning).contains("'redisDB'"),
+                        warning -> assertThat(warning).contains("'redisMaxRetries'", "Resiliency"));
     }
 
     @Test

@@ -96,10 +96,12 @@ class SentinelFailoverTests {
                     Calls.await(traffic.store.set(write(key)));
                     return isPromoted && replica.writes(key) == 1;
                 });
-        await("all connections to leave the old primary").atMost(Calls.TIMEOUT).until(() -> primary.commands()
-                .clientList()
-                .lines()
-                .noneMatch(client -> client.matches(".*cmd=(xadd|xreadgroup|evalsha).*")));
+        await("all connections to leave the old primary")
+                .atMost(Calls.TIMEOUT)
+                .until(() -> primary.commands()
+                        .clientList()
+                        .lines()
+                        .noneMatch(client -> client.matches(".*cmd=(xadd|xreadgroup|evalsha).*")));
         Position moved = traffic.position();
         traffic.awaitService();
         assertThat(primary.commands().info("replication")).contains("role:master");
@@ -122,8 +124,9 @@ class SentinelFailoverTests {
         assertThat(List.of(save, storeHealth, brokerHealth))
                 .allSatisfy(failure -> assertThat(failure).succeedsWithin(Calls.TIMEOUT));
         assertThat(save.get())
-                .isInstanceOfSatisfying(StateStoreUnavailableException.class, error -> assertThat(error.isRetryable())
-                        .isTrue());
+                .isInstanceOfSatisfying(
+                        StateStoreUnavailableException.class,
+                        error -> assertThat(error.isRetryable()).isTrue());
         traffic.awaitService();
         assertThat(leader.master(MASTER)).containsEntry("failover-state", "wait_promotion");
         traffic.assertKept(new Position(0, 0), traffic.position());

@@ -29,8 +29,9 @@ class ServerProfileTests {
                     .onErrorComplete()
                     .subscribe();
             try {
-                await().atMost(Calls.TIMEOUT).untilAsserted(() -> assertThat(catchThrowable(commands::ping))
-                        .isNotNull());
+                await().atMost(Calls.TIMEOUT)
+                        .untilAsserted(
+                                () -> assertThat(catchThrowable(commands::ping)).isNotNull());
 
                 assertThatThrownBy(() -> Calls.await(ServerProfile.countReplicas(link)))
                         .hasMessageContaining("BUSY");

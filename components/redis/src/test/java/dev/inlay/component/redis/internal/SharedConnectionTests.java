@@ -279,9 +279,10 @@ class SharedConnectionTests {
             this.topic = topic;
             // On this thread, so that the connections are assigned in the order of the calls.
             this.end = client.broker()
-                    .subscribe(new SubscribeRequest(topic, "", metadata, 1, stop.asMono()), message -> handler.handle(
-                                    message)
-                            .doOnSuccess(done -> received.add(BrokerClient.text(message))))
+                    .subscribe(
+                            new SubscribeRequest(topic, "", metadata, 1, stop.asMono()),
+                            message -> handler.handle(message)
+                                    .doOnSuccess(done -> received.add(BrokerClient.text(message))))
                     .toFuture();
         }
 

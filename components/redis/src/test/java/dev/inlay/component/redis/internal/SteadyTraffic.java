@@ -86,8 +86,9 @@ final class SteadyTraffic implements AutoCloseable {
                 .toList();
         assertThat(lost).as("lost saves").isEmpty();
         List<String> events = List.copyOf(published).subList(from.events(), to.events());
-        await("all events").atMost(Calls.TIMEOUT).untilAsserted(() -> assertThat(client.received)
-                .containsAll(events));
+        await("all events")
+                .atMost(Calls.TIMEOUT)
+                .untilAsserted(() -> assertThat(client.received).containsAll(events));
     }
 
     @Override

@@ -149,8 +149,9 @@ class ThreeInstancesTests {
         until(this::hasNoJobs);
 
         assertThat(receivers("remind/expire")).containsExactly(host, host, host);
-        assertThat(List.of(0, 1, 2)).allSatisfy(instance -> assertThat(receivers("job/report-" + instance))
-                .hasSize(10));
+        assertThat(List.of(0, 1, 2))
+                .allSatisfy(instance ->
+                        assertThat(receivers("job/report-" + instance)).hasSize(10));
 
         runtimes.stop(instances.get(Integer.parseInt(host)));
         assertThat(hostOfCart(other)).isNotEqualTo(host);
@@ -182,7 +183,8 @@ class ThreeInstancesTests {
                 .get(1)
                 .client(RawJobClient.class)
                 .schedule(
-                        new JobSpec(new JobKey(JobTarget.APPLICATION, "lost"), null, "0s", null, null, JobData.NONE, null),
+                        new JobSpec(
+                                new JobKey(JobTarget.APPLICATION, "lost"), null, "0s", null, null, JobData.NONE, null),
                         false)
                 .block(LIMIT);
         until(() -> !receivers("job/lost").isEmpty());

@@ -94,11 +94,14 @@ final class Bucket {
 
     /** A URL from which anybody can get the object. */
     Mono<String> presign(String key, Duration validity) {
-        return limited(0, connection.withCredentials(() -> presigner
-                .presignGetObject(signed -> signed.signatureDuration(validity)
-                        .getObjectRequest(request -> request.bucket(name).key(checked(key))))
-                .url()
-                .toString()));
+        return limited(
+                0,
+                connection.withCredentials(() -> presigner
+                        .presignGetObject(signed -> signed.signatureDuration(validity)
+                                .getObjectRequest(
+                                        request -> request.bucket(name).key(checked(key))))
+                        .url()
+                        .toString()));
     }
 
     Mono<String> location(String key) {

@@ -103,10 +103,11 @@ final class Entities {
     /** The URL of a queue that gets the messages of the topic. Relies on nothing known, as either may have been deleted. */
     Mono<String> connect(String topicName, String queueName) {
         return findTopic(topicName)
-                .flatMap(topicArn -> queueUrl(queueName).delayUntil(url -> attribute(url, QueueAttributeName.QUEUE_ARN)
-                        .flatMap(queueArn -> settings.managesEntities
-                                ? subscribe(topicArn, url, queueArn, queueName.equals(settings.queueName))
-                                : checkSubscription(topicArn, queueArn))));
+                .flatMap(topicArn -> queueUrl(queueName)
+                        .delayUntil(url -> attribute(url, QueueAttributeName.QUEUE_ARN)
+                                .flatMap(queueArn -> settings.managesEntities
+                                        ? subscribe(topicArn, url, queueArn, queueName.equals(settings.queueName))
+                                        : checkSubscription(topicArn, queueArn))));
     }
 
     private Mono<String> queueUrl(String name) {

@@ -91,12 +91,11 @@ record Notification(String topicName, byte[] data, Map<String, String> metadata)
             }
             byte[] json = fields.get("MessageAttributes");
             Map<String, byte[]> attributes = json == null || json[0] != '{' ? Map.of() : JsonText.fields(json);
-            byte[] data =
-                    switch (valueOf(attributes.get(ENCODING))) {
-                        case BASE64 -> Base64.getDecoder().decode(text);
-                        case EMPTY -> new byte[0];
-                        default -> text.getBytes(UTF_8);
-                    };
+            byte[] data = switch (valueOf(attributes.get(ENCODING))) {
+                case BASE64 -> Base64.getDecoder().decode(text);
+                case EMPTY -> new byte[0];
+                default -> text.getBytes(UTF_8);
+            };
             Map<String, String> metadata = new HashMap<>();
             for (String pair : valueOf(attributes.get(METADATA)).split("&", -1)) {
                 int equals = pair.indexOf('=');

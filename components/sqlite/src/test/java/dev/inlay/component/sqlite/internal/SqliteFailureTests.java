@@ -129,8 +129,10 @@ class SqliteFailureTests {
                 .cache();
         reads.subscribe();
         store.close().block(LIMIT);
-        await("the writer's thread to end").atMost(LIMIT).until(() -> Thread.getAllStackTraces().keySet().stream()
-                .noneMatch(thread -> thread.getName().startsWith("inlay-statestore-writer")));
+        await("the writer's thread to end")
+                .atMost(LIMIT)
+                .until(() -> Thread.getAllStackTraces().keySet().stream()
+                        .noneMatch(thread -> thread.getName().startsWith("inlay-statestore-writer")));
         closed.countDown();
         assertThat(reads.block(LIMIT)).hasSize(500);
     }

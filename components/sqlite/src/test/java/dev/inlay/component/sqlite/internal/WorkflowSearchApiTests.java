@@ -61,11 +61,13 @@ class WorkflowSearchApiTests {
                 .then(runtime.startInbound(AppHealth.alwaysHealthy()))
                 .then(api.start()));
         WorkflowEngine engine = runtime.client(LazyWorkflows.class).engine();
-        engine.workers().connect().subscribe(item -> engine.workers()
-                .reply(WorkflowResponse.newBuilder()
-                        .setInstanceId(item.getWorkflowRequest().getInstanceId())
-                        .setCompletionToken(item.getCompletionToken())
-                        .build()));
+        engine.workers()
+                .connect()
+                .subscribe(item -> engine.workers()
+                        .reply(WorkflowResponse.newBuilder()
+                                .setInstanceId(item.getWorkflowRequest().getInstanceId())
+                                .setCompletionToken(item.getCompletionToken())
+                                .build()));
         for (String id : List.of("first", "second")) {
             Calls.result(engine.client()
                     .start(CreateInstanceRequest.newBuilder()

@@ -126,14 +126,12 @@ final class VaultClient {
                     : new InlayException(CommonError.INTERNAL, message);
         }
         String errors = reply.errors();
-        String advice =
-                switch (reply.status()) {
-                    case 200, 404 -> " (expected: version 2 of the key/value engine at enginePath)";
-                    case 307 ->
-                        " (expected: a redirect to the active server that keeps TLS; cure: check api_addr there)";
-                    case 403 -> " (cure: allow it in a policy of " + token + ")";
-                    default -> errors.contains("sealed") ? " (cure: unseal it)" : "";
-                };
+        String advice = switch (reply.status()) {
+            case 200, 404 -> " (expected: version 2 of the key/value engine at enginePath)";
+            case 307 -> " (expected: a redirect to the active server that keeps TLS; cure: check api_addr there)";
+            case 403 -> " (cure: allow it in a policy of " + token + ")";
+            default -> errors.contains("sealed") ? " (cure: unseal it)" : "";
+        };
         return new InlayException(
                 CommonError.INTERNAL,
                 vault + " responds to " + path + " with status " + reply.status()

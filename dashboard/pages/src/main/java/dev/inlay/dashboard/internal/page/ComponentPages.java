@@ -126,13 +126,14 @@ final class ComponentPages {
     Mono<Detail> find(PageParameters parameters) {
         String name = parameters.raw("id");
         String type = parameters.raw("type");
-        return find(parameters.viewer()).map(found -> found.groups().stream()
-                .filter(group -> group.get(0).name().equals(name)
-                        && (type.isEmpty() || group.get(0).type().equals(type)))
-                .findFirst()
-                .map(group -> detail(group, found.calls()))
-                .orElseThrow(
-                        () -> new Page.NotFoundException("No running application has a component '" + name + "'.")));
+        return find(parameters.viewer())
+                .map(found -> found.groups().stream()
+                        .filter(group -> group.get(0).name().equals(name)
+                                && (type.isEmpty() || group.get(0).type().equals(type)))
+                        .findFirst()
+                        .map(group -> detail(group, found.calls()))
+                        .orElseThrow(() ->
+                                new Page.NotFoundException("No running application has a component '" + name + "'.")));
     }
 
     private Mono<Found> find(Viewer viewer) {

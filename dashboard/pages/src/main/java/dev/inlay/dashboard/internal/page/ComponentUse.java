@@ -1,9 +1,9 @@
 package dev.inlay.dashboard.internal.page;
 
-import dev.inlay.internal.component.ComponentResources;
 import dev.inlay.component.ComponentManifest;
 import dev.inlay.dashboard.internal.instance.InstanceMetadata;
 import dev.inlay.dashboard.internal.instance.InstanceState;
+import dev.inlay.internal.component.ComponentResources;
 import dev.inlay.internal.component.Resource;
 import dev.inlay.internal.component.ResourceKind;
 import java.util.ArrayList;
@@ -46,8 +46,9 @@ record ComponentUse(
                 && (state.health() == InstanceState.Health.NOT_READY
                         || manifests.stream()
                                 .anyMatch(manifest -> manifest.kind() == ResourceKind.COMPONENT
-                                        && metadata.components().stream().noneMatch(loaded -> loaded.name()
-                                                .equals(manifest.name()))));
+                                        && metadata.components().stream()
+                                                .noneMatch(
+                                                        loaded -> loaded.name().equals(manifest.name()))));
     }
 
     /**

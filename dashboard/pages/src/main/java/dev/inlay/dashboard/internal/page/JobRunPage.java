@@ -61,22 +61,26 @@ record JobRunPage(ApplicationApi api) {
     }
 
     private static Mono<Model> ofFailure(JobApi jobs, String name, String id) {
-        return jobs.tasks().failure(id).singleOptional().flatMap(task -> Mono.justOrEmpty(
-                        task.map(ListedTask::toTrigger))
-                .switchIfEmpty(newestFailure(jobs, trigger -> trigger.id().equals(id)))
-                .switchIfEmpty(notFound(
-                        "This failure has been retried or discarded. The page Jobs finds the task in every state."))
-                .flatMap(trigger -> lastAttemptOf(jobs, trigger)
-                        .singleOptional()
-                        .map(run -> new Model(
-                                jobs.app(),
-                                name,
-                                run.orElse(null),
-                                trigger.arguments(),
-                                trigger,
-                                task.orElse(null),
-                                false,
-                                List.of()))));
+        return jobs.tasks()
+                .failure(id)
+                .singleOptional()
+                .flatMap(task -> Mono.justOrEmpty(task.map(ListedTask::toTrigger))
+                        .switchIfEmpty(
+                                newestFailure(jobs, trigger -> trigger.id().equals(id)))
+                        .switchIfEmpty(
+                                notFound(
+                                        "This failure has been retried or discarded. The page Jobs finds the task in every state."))
+                        .flatMap(trigger -> lastAttemptOf(jobs, trigger)
+                                .singleOptional()
+                                .map(run -> new Model(
+                                        jobs.app(),
+                                        name,
+                                        run.orElse(null),
+                                        trigger.arguments(),
+                                        trigger,
+                                        task.orElse(null),
+                                        false,
+                                        List.of()))));
     }
 
     private static Mono<JobApi.Run> lastAttemptOf(JobApi jobs, FailedTriggerList.Trigger trigger) {

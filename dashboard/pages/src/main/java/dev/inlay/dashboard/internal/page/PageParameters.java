@@ -5,9 +5,9 @@ import dev.inlay.dashboard.internal.viewer.Viewer;
 import java.net.URLDecoder;
 import java.nio.charset.StandardCharsets;
 import java.util.HashMap;
-import java.util.regex.Pattern;
 import java.util.Locale;
 import java.util.Map;
+import java.util.regex.Pattern;
 
 /**
  * A request of a viewer: placeholders of the path, and the query or a submitted form. The first value of a parameter
@@ -20,8 +20,7 @@ record PageParameters(Viewer viewer, Map<String, String> values) {
 
     static PageParameters of(Viewer viewer, Map<String, String> placeholders, String uri) {
         Map<String, String> values = ofQuery(uri);
-        placeholders.forEach(
-                (name, value) -> values.put(name, decodeValue(value.replace("+", "%2B"))));
+        placeholders.forEach((name, value) -> values.put(name, decodeValue(value.replace("+", "%2B"))));
         return new PageParameters(viewer, values);
     }
 
@@ -39,10 +38,14 @@ record PageParameters(Viewer viewer, Map<String, String> values) {
     /** @throws IllegalArgumentException if a percent sign has no two digits */
     private static Map<String, String> decode(String query) {
         Map<String, String> values = new HashMap<>();
-        SEPARATOR.splitAsStream(query).limit(MAX_PARAMETERS).filter(each -> !each.isEmpty()).forEach(parameter -> {
-            String[] parts = parameter.split("=", 2);
-            values.putIfAbsent(decodeValue(parts[0]), parts.length == 2 ? decodeValue(parts[1]) : "");
-        });
+        SEPARATOR
+                .splitAsStream(query)
+                .limit(MAX_PARAMETERS)
+                .filter(each -> !each.isEmpty())
+                .forEach(parameter -> {
+                    String[] parts = parameter.split("=", 2);
+                    values.putIfAbsent(decodeValue(parts[0]), parts.length == 2 ? decodeValue(parts[1]) : "");
+                });
         return values;
     }
 

@@ -1,7 +1,7 @@
 package dev.inlay.dashboard.internal.page;
 
-import dev.inlay.message.MessageHeaders;
 import dev.inlay.dashboard.internal.instance.HttpVerb;
+import dev.inlay.message.MessageHeaders;
 import java.util.Map;
 import reactor.core.publisher.Mono;
 

@@ -1,7 +1,7 @@
 package dev.inlay.dashboard.internal.page;
 
-import java.util.function.BiConsumer;
 import dev.inlay.message.MessageHeaders;
+import java.util.function.BiConsumer;
 import org.jspecify.annotations.Nullable;
 import reactor.core.publisher.Flux;
 
@@ -30,7 +30,8 @@ public record PageResponse(
                 .set("Content-Security-Policy", CONTENT_SECURITY_POLICY)
                 .set("X-Content-Type-Options", "nosniff")
                 .set("Referrer-Policy", "same-origin")
-                .set("Cache-Control", "no-store").build();
+                .set("Cache-Control", "no-store")
+                .build();
         return new PageResponse(status, headers, body, null);
     }
 
@@ -46,7 +47,8 @@ public record PageResponse(
     PageResponse withCookie(@Nullable String cookie) {
         return cookie == null
                 ? this
-                : new PageResponse(status, headers.toBuilder().add("Set-Cookie", cookie).build(), body, updates);
+                : new PageResponse(
+                        status, headers.toBuilder().add("Set-Cookie", cookie).build(), body, updates);
     }
 
     /** Passes each name with each of its values. */

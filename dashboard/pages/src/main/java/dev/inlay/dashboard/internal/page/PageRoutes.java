@@ -120,7 +120,8 @@ public final class PageRoutes {
 
         private Mono<PageResponse> get(Access.Visit visit) {
             if (commands != null && request.path().equals(CommandRelay.PATH)) {
-                return commands.read(visit, PageParameters.ofQuery(request.uri())).flatMap(renderer::json);
+                return commands.read(visit, PageParameters.ofQuery(request.uri()))
+                        .flatMap(renderer::json);
             }
             return pages.stream()
                     .filter(page -> page.placeholders(request.path()) != null)

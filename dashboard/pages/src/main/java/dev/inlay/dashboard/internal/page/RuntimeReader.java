@@ -2,10 +2,10 @@ package dev.inlay.dashboard.internal.page;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import dev.inlay.dashboard.internal.instance.HttpVerb;
 import dev.inlay.dashboard.internal.instance.Instance;
 import dev.inlay.dashboard.internal.instance.RuntimeApi;
 import dev.inlay.dashboard.internal.viewer.Viewer;
-import dev.inlay.dashboard.internal.instance.HttpVerb;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.Map;

@@ -21,7 +21,10 @@ final class SearchPage {
 
     /** What was found; all lists are empty without a text. */
     record Model(
-            String text, List<ApplicationSummary> applications, List<TracePages.Summary> traces, List<OutputLine> lines) {}
+            String text,
+            List<ApplicationSummary> applications,
+            List<TracePages.Summary> traces,
+            List<OutputLine> lines) {}
 
     SearchPage(Fleet fleet, TraceStore traces) {
         this.fleet = fleet;

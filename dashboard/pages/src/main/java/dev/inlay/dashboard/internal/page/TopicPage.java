@@ -1,9 +1,9 @@
 package dev.inlay.dashboard.internal.page;
 
 import dev.inlay.dashboard.internal.instance.Fleet;
+import dev.inlay.dashboard.internal.instance.HttpVerb;
 import dev.inlay.dashboard.internal.instance.InstanceState;
 import dev.inlay.dashboard.internal.viewer.Viewer;
-import dev.inlay.dashboard.internal.instance.HttpVerb;
 import java.util.ArrayList;
 import java.util.List;
 import org.slf4j.Logger;

@@ -96,8 +96,8 @@ record Topics(List<InstanceState> states, List<Backlog> backlogs) {
                             Key.of(state, one.pubsub(), Objects.requireNonNullElse(one.deadLetterTopic(), ""))));
         }
         keys.removeAll(deadLetterTopics);
-        states.forEach(
-                state -> subscriptions(state).forEach(one -> keys.add(Key.of(state, one.pubsub(), one.topic()))));
+        states.forEach(state ->
+                subscriptions(state).forEach(one -> keys.add(Key.of(state, one.pubsub(), one.topic()))));
         return keys.stream().map(this::topic).toList();
     }
 
@@ -114,12 +114,14 @@ record Topics(List<InstanceState> states, List<Backlog> backlogs) {
                     .filter(one -> Key.of(state, one.pubsub(), one.topic()).equals(key))
                     .toList();
             byApp.merge(
-                    state.instance().appId(), activities, (one, other) -> Stream.concat(one.stream(), other.stream())
-                            .toList());
+                    state.instance().appId(),
+                    activities,
+                    (one, other) -> Stream.concat(one.stream(), other.stream()).toList());
         }
         List<Subscriber> subscribers = states.stream()
-                .filter(state -> subscriptions(state).anyMatch(one -> Key.of(state, one.pubsub(), one.topic())
-                        .equals(key)))
+                .filter(state -> subscriptions(state)
+                        .anyMatch(
+                                one -> Key.of(state, one.pubsub(), one.topic()).equals(key)))
                 .map(state -> state.instance().appId())
                 .distinct()
                 .map(app -> subscriber(app, key, byApp.getOrDefault(app, List.of())))

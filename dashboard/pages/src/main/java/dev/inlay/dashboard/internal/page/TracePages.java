@@ -68,7 +68,8 @@ final class TracePages {
      * @param width how long it took, in per cent of the whole trace
      * @param indent by how many pixels its name is moved to the right
      */
-    record Row(Span span, double left, double width, int indent, Map<String, String> attributes, List<OutputLine> log) {}
+    record Row(
+            Span span, double left, double width, int indent, Map<String, String> attributes, List<OutputLine> log) {}
 
     TracePages(TraceStore traces) {
         this.traces = traces;

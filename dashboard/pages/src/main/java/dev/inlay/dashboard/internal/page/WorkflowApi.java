@@ -1,9 +1,9 @@
 package dev.inlay.dashboard.internal.page;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import dev.inlay.dashboard.internal.instance.HttpVerb;
 import dev.inlay.dashboard.internal.instance.RuntimeApiException;
 import dev.inlay.dashboard.internal.viewer.Viewer;
-import dev.inlay.dashboard.internal.instance.HttpVerb;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import reactor.core.publisher.Mono;

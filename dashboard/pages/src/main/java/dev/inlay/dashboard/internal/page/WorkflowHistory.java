@@ -252,8 +252,7 @@ final class WorkflowHistory {
         Part limited = timeouts.get(timerId);
         Task timer = tasks.get(timerId);
         if (limited != null) {
-            limited.finish(
-                    Status.FAILED, time, new FailureView("Timeout", "it has not ended within its timeout", ""));
+            limited.finish(Status.FAILED, time, new FailureView("Timeout", "it has not ended within its timeout", ""));
         } else if (timer != null) {
             timer.part().finish(Status.FIRED, time, null);
         }

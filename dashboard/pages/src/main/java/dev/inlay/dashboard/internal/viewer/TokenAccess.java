@@ -69,6 +69,7 @@ public final class TokenAccess implements Access {
         String authorization = headers.first("Authorization", "");
         return authorization.startsWith(BEARER)
                 ? ViewerSecrets.areEqual(authorization.substring(BEARER.length()), token)
-                : RequestCookies.valuesOf(cookie.name(), headers).anyMatch(value -> ViewerSecrets.areEqual(value, session));
+                : RequestCookies.valuesOf(cookie.name(), headers)
+                        .anyMatch(value -> ViewerSecrets.areEqual(value, session));
     }
 }

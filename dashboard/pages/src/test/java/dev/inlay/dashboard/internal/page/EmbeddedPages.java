@@ -1,15 +1,15 @@
 package dev.inlay.dashboard.internal.page;
 
 import dev.inlay.dashboard.internal.instance.Fleet;
+import dev.inlay.dashboard.internal.instance.HttpVerb;
 import dev.inlay.dashboard.internal.instance.Instance;
 import dev.inlay.dashboard.internal.instance.RuntimeApi;
 import dev.inlay.dashboard.internal.instance.RuntimeTransport;
 import dev.inlay.dashboard.internal.viewer.Access;
 import dev.inlay.dashboard.internal.viewer.ApplicationViewer;
 import dev.inlay.dashboard.internal.viewer.TokenAccess;
-import dev.inlay.time.TimeSource;
 import dev.inlay.message.MessageHeaders;
-import dev.inlay.dashboard.internal.instance.HttpVerb;
+import dev.inlay.time.TimeSource;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.HashMap;
@@ -41,7 +41,8 @@ abstract class EmbeddedPages implements RuntimeTransport {
         Instance self = new Instance("", "shop", "self", Instant.EPOCH, "127.0.0.1", 0, 0, 0, null);
         Fleet fleet = new Fleet(() -> List.of(self), api, TimeSource.system());
         fleet.refresh().block(LIMIT);
-        MessageHeaders headers = MessageHeaders.builder().set("Authorization", "Bearer secret").build();
+        MessageHeaders headers =
+                MessageHeaders.builder().set("Authorization", "Bearer secret").build();
         Access access = new TokenAccess(
                 new ApplicationViewer("ann", true, false), "secret", new TokenAccess.Cookie("session", ""), "");
         Mono<Map<String, String>> form = access.visit(headers, "").map(visit -> {

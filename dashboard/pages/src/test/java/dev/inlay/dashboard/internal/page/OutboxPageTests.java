@@ -3,15 +3,15 @@ package dev.inlay.dashboard.internal.page;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.inlay.dashboard.internal.instance.Fleet;
+import dev.inlay.dashboard.internal.instance.HttpVerb;
 import dev.inlay.dashboard.internal.instance.Instance;
 import dev.inlay.dashboard.internal.instance.RuntimeApi;
 import dev.inlay.dashboard.internal.instance.RuntimeTransport;
 import dev.inlay.dashboard.internal.viewer.Access;
 import dev.inlay.dashboard.internal.viewer.ApplicationViewer;
 import dev.inlay.dashboard.internal.viewer.TokenAccess;
-import dev.inlay.time.TimeSource;
 import dev.inlay.message.MessageHeaders;
-import dev.inlay.dashboard.internal.instance.HttpVerb;
+import dev.inlay.time.TimeSource;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.time.Instant;
@@ -35,7 +35,8 @@ class OutboxPageTests implements RuntimeTransport {
             "POST /outbox/0-1", "{'found':true}",
             "DELETE /outbox/0-2", "{'found':true}");
 
-    private final MessageHeaders headers = MessageHeaders.builder().set("Authorization", "Bearer secret").build();
+    private final MessageHeaders headers =
+            MessageHeaders.builder().set("Authorization", "Bearer secret").build();
     private final Access access = new TokenAccess(
             new ApplicationViewer("ann", true, false), "secret", new TokenAccess.Cookie("session", ""), "");
     private PageRoutes routes;

@@ -4,12 +4,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.fasterxml.jackson.databind.ObjectMapper;
+import dev.inlay.dashboard.internal.instance.HttpVerb;
 import dev.inlay.dashboard.internal.viewer.Access;
 import dev.inlay.dashboard.internal.viewer.ApplicationViewer;
 import dev.inlay.dashboard.internal.viewer.TokenAccess;
-import dev.inlay.time.TimeSource;
 import dev.inlay.message.MessageHeaders;
-import dev.inlay.dashboard.internal.instance.HttpVerb;
+import dev.inlay.time.TimeSource;
 import java.time.Duration;
 import java.time.ZoneOffset;
 import java.util.List;
@@ -36,8 +36,10 @@ class PageRoutesTests {
                 parameters -> Mono.fromSupplier(
                         () -> Map.of("title", "slow", "text", "holds up: " + Schedulers.isInNonBlockingThread())));
         Templates templates = new Templates(json, new Texts(ZoneOffset.UTC, TimeSource.system()), anyone -> Set.of());
-        MessageHeaders headers =
-                MessageHeaders.builder().set("Authorization", "Bearer secret").set("Accept", accept).build();
+        MessageHeaders headers = MessageHeaders.builder()
+                .set("Authorization", "Bearer secret")
+                .set("Accept", accept)
+                .build();
         return new PageRoutes(List.of(page), List.of(), new PageRenderer(templates, json), null, TimeSource.system())
                 .answer(new PageRequest(HttpVerb.GET, "/slow", headers, Mono.empty()), access)
                 .subscribeOn(Schedulers.parallel())

@@ -94,8 +94,7 @@ class WorkflowHistoryTests {
             1 'eventId':1,'timerCreated':{'fireAt':'1970-01-01T00:03:20Z','activityRetry':{'taskExecutionId':'a'}}
             """))
                 .extracting(Row::status, Row::due, Row::failure)
-                .containsExactly(
-                        tuple(Status.WAITING, Instant.ofEpochSecond(200), new FailureView("IO", "busy", "")));
+                .containsExactly(tuple(Status.WAITING, Instant.ofEpochSecond(200), new FailureView("IO", "busy", "")));
     }
 
     @Test

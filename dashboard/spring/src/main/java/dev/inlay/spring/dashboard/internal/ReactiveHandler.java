@@ -1,9 +1,9 @@
 package dev.inlay.spring.dashboard.internal;
 
+import dev.inlay.dashboard.internal.instance.HttpVerb;
 import dev.inlay.dashboard.internal.page.PageRequest;
 import dev.inlay.dashboard.internal.page.PageResponse;
 import dev.inlay.message.MessageHeaders;
-import dev.inlay.dashboard.internal.instance.HttpVerb;
 import java.net.InetSocketAddress;
 import java.nio.charset.StandardCharsets;
 import java.security.Principal;

@@ -1,21 +1,21 @@
 package dev.inlay.spring.dashboard.internal;
 
-import org.jspecify.annotations.Nullable;
-import java.net.InetAddress;
+import dev.inlay.dashboard.internal.instance.HttpVerb;
 import dev.inlay.dashboard.internal.page.PageRequest;
 import dev.inlay.dashboard.internal.page.PageResponse;
 import dev.inlay.dashboard.internal.viewer.Access;
 import dev.inlay.message.MessageHeaders;
-import dev.inlay.dashboard.internal.instance.HttpVerb;
 import jakarta.servlet.http.HttpServletRequest;
 import jakarta.servlet.http.HttpServletResponse;
 import java.io.IOException;
+import java.net.InetAddress;
 import java.nio.charset.StandardCharsets;
 import java.security.Principal;
 import java.util.Collections;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Objects;
+import org.jspecify.annotations.Nullable;
 import org.springframework.security.core.context.SecurityContextHolder;
 import org.springframework.web.HttpRequestHandler;
 import org.springframework.web.util.ServletRequestPathUtils;
@@ -44,11 +44,7 @@ record ServletHandler(EmbeddedDashboard dashboard, DashboardAuthorization author
                 ? SecurityContextHolder.getContext().getAuthentication()
                 : null;
         return new DashboardAuthorization.Caller(
-                user,
-                request.getAttribute(CSRF_TOKEN),
-                user != null,
-                addressOf(request),
-                request.isSecure());
+                user, request.getAttribute(CSRF_TOKEN), user != null, addressOf(request), request.isSecure());
     }
 
     /** Null if a filter has replaced the address by a name. */

@@ -1,7 +1,7 @@
 package dev.inlay.internal.network.api.grpc;
 
-import dev.inlay.actor.Actor;
 import com.google.protobuf.Duration;
+import dev.inlay.actor.Actor;
 import dev.inlay.internal.actor.ActorRegistry;
 import dev.inlay.internal.actor.ActorType;
 import dev.inlay.protocol.internal.api.DaprActorsProtos.ActorEntityConfig;

@@ -65,18 +65,20 @@ final class CryptoMethods implements GrpcBlock {
         Flux<Piece<EncryptRequestOptions>> pieces = requests.map(request -> new Piece<>(
                 request.hasOptions() ? request.getOptions() : null,
                 request.hasPayload() ? request.getPayload() : null));
-        return process(pieces, this::encryption, payload -> EncryptResponse.newBuilder()
-                .setPayload(payload)
-                .build());
+        return process(
+                pieces,
+                this::encryption,
+                payload -> EncryptResponse.newBuilder().setPayload(payload).build());
     }
 
     private Flux<DecryptResponse> decrypt(Flux<DecryptRequest> requests) {
         Flux<Piece<DecryptRequestOptions>> pieces = requests.map(request -> new Piece<>(
                 request.hasOptions() ? request.getOptions() : null,
                 request.hasPayload() ? request.getPayload() : null));
-        return process(pieces, this::decryption, payload -> DecryptResponse.newBuilder()
-                .setPayload(payload)
-                .build());
+        return process(
+                pieces,
+                this::decryption,
+                payload -> DecryptResponse.newBuilder().setPayload(payload).build());
     }
 
     private Flux<ByteBuffer> encryption(EncryptRequestOptions given, Flux<ByteBuffer> data) {

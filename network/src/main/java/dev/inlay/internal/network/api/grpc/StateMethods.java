@@ -113,10 +113,13 @@ final class StateMethods implements GrpcBlock {
     }
 
     Mono<Empty> deleteAll(DeleteBulkStateRequest request) {
-        return BulkLimits.withItems(request.getStatesCount(), Map.of(), () -> state.store(request.getStoreName())
-                        .deleteAll(request.getStatesList().stream()
-                                .map(StateMessages::delete)
-                                .toList()))
+        return BulkLimits.withItems(
+                        request.getStatesCount(),
+                        Map.of(),
+                        () -> state.store(request.getStoreName())
+                                .deleteAll(request.getStatesList().stream()
+                                        .map(StateMessages::delete)
+                                        .toList()))
                 .then(Mono.empty());
     }
 

@@ -95,10 +95,15 @@ final class TaskHubService {
     }
 
     private void addClientMethods() {
-        add(TaskHubSidecarServiceGrpc.getStartInstanceMethod(), request -> workflowsOf(request)
-                .start(request)
-                .delayUntil(id -> request.hasScheduledStartTimestamp() ? Mono.empty() : awaitOwnStart(request, id))
-                .map(id -> CreateInstanceResponse.newBuilder().setInstanceId(id).build()));
+        add(
+                TaskHubSidecarServiceGrpc.getStartInstanceMethod(),
+                request -> workflowsOf(request)
+                        .start(request)
+                        .delayUntil(
+                                id -> request.hasScheduledStartTimestamp() ? Mono.empty() : awaitOwnStart(request, id))
+                        .map(id -> CreateInstanceResponse.newBuilder()
+                                .setInstanceId(id)
+                                .build()));
         add(
                 TaskHubSidecarServiceGrpc.getGetInstanceMethod(),
                 request -> describe(request, workflowsOf(request).status(request.getInstanceId())));
@@ -115,18 +120,22 @@ final class TaskHubService {
         add(TaskHubSidecarServiceGrpc.getResumeInstanceMethod(), this::resume);
         add(TaskHubSidecarServiceGrpc.getPurgeInstancesMethod(), this::purge);
         add(TaskHubSidecarServiceGrpc.getListInstanceIDsMethod(), this::listIds);
-        add(TaskHubSidecarServiceGrpc.getRerunWorkflowFromEventMethod(), request -> workflowsOf(request)
-                .rerun(request)
-                .delayUntil(id -> awaitOwnStart(request, id))
-                .map(id -> RerunWorkflowFromEventResponse.newBuilder()
-                        .setNewInstanceID(id)
-                        .build()));
-        add(TaskHubSidecarServiceGrpc.getGetInstanceHistoryMethod(), request -> workflows()
-                .history(request.getInstanceId())
-                .switchIfEmpty(Mono.error(Refusal.NOT_FOUND::exception))
-                .map(events -> GetInstanceHistoryResponse.newBuilder()
-                        .addAllEvents(events)
-                        .build()));
+        add(
+                TaskHubSidecarServiceGrpc.getRerunWorkflowFromEventMethod(),
+                request -> workflowsOf(request)
+                        .rerun(request)
+                        .delayUntil(id -> awaitOwnStart(request, id))
+                        .map(id -> RerunWorkflowFromEventResponse.newBuilder()
+                                .setNewInstanceID(id)
+                                .build()));
+        add(
+                TaskHubSidecarServiceGrpc.getGetInstanceHistoryMethod(),
+                request -> workflows()
+                        .history(request.getInstanceId())
+                        .switchIfEmpty(Mono.error(Refusal.NOT_FOUND::exception))
+                        .map(events -> GetInstanceHistoryResponse.newBuilder()
+                                .addAllEvents(events)
+                                .build()));
     }
 
     private void addWorkerMethods() {
@@ -134,17 +143,20 @@ final class TaskHubService {
         for (MethodDescriptor<WorkflowResponse, CompleteTaskResponse> method : List.of(
                 TaskHubSidecarServiceGrpc.getCompleteWorkflowTaskMethod(),
                 TaskHubSidecarServiceGrpc.getCompleteOrchestratorTaskMethod())) {
-            add(method, response -> Mono.fromRunnable(
-                            () -> block.engine().workers().reply(response))
-                    .thenReturn(done));
+            add(
+                    method,
+                    response -> Mono.fromRunnable(() -> block.engine().workers().reply(response))
+                            .thenReturn(done));
             watchSize(method, (beginning, size) -> block.engine().workers().refused(beginning.instanceId(), maxSize));
         }
-        add(TaskHubSidecarServiceGrpc.getCompleteActivityTaskMethod(), response -> Mono.fromRunnable(
-                        () -> block.engine().workers().reply(response))
-                .thenReturn(done));
-        watchSize(TaskHubSidecarServiceGrpc.getCompleteActivityTaskMethod(), (beginning, size) -> block.engine()
-                .workers()
-                .refused(beginning.instanceId(), beginning.taskId(), size, maxSize));
+        add(
+                TaskHubSidecarServiceGrpc.getCompleteActivityTaskMethod(),
+                response -> Mono.fromRunnable(() -> block.engine().workers().reply(response))
+                        .thenReturn(done));
+        watchSize(
+                TaskHubSidecarServiceGrpc.getCompleteActivityTaskMethod(),
+                (beginning, size) ->
+                        block.engine().workers().refused(beginning.instanceId(), beginning.taskId(), size, maxSize));
         methods.put(
                 TaskHubSidecarServiceGrpc.getGetWorkItemsMethod().getFullMethodName(),
                 ServerCalls.asyncServerStreamingCall(
@@ -161,16 +173,21 @@ final class TaskHubService {
                                 .toArray(WorkerCapability[]::new)))
                 .map(WorkItem::toByteArray)
                 .onErrorMap(WorkflowException.class, TaskHubService::statusOf)
-                .onErrorMap(InlayException.class, error -> Status.UNAVAILABLE
-                        .withDescription("unable to establish work item stream at this time: " + error.getMessage())
-                        .asRuntimeException());
+                .onErrorMap(
+                        InlayException.class,
+                        error -> Status.UNAVAILABLE
+                                .withDescription(
+                                        "unable to establish work item stream at this time: " + error.getMessage())
+                                .asRuntimeException());
     }
 
     private <Q extends Message, A extends Message> void add(MethodDescriptor<Q, A> method, Function<Q, Mono<A>> call) {
-        methods.put(method.getFullMethodName(), handlers.of((byte[] request) -> Mono.defer(
-                        () -> call.apply(method.parseRequest(new ByteArrayInputStream(request))))
-                .map(Message::toByteArray)
-                .onErrorMap(error -> Refusal.of(error) != null, TaskHubService::statusOf)));
+        methods.put(
+                method.getFullMethodName(),
+                handlers.of((byte[] request) -> Mono.defer(
+                                () -> call.apply(method.parseRequest(new ByteArrayInputStream(request))))
+                        .map(Message::toByteArray)
+                        .onErrorMap(error -> Refusal.of(error) != null, TaskHubService::statusOf)));
     }
 
     /** Otherwise the workflow would wait for ever for a reply that gRPC has refused. */
@@ -189,16 +206,15 @@ final class TaskHubService {
 
     private static Throwable statusOf(Throwable error) {
         Refusal refusal = Objects.requireNonNull(Refusal.of(error));
-        Status status =
-                switch (refusal) {
-                    case NOT_FOUND -> Status.NOT_FOUND;
-                    case EXISTS -> Status.ALREADY_EXISTS;
-                    case NOT_COMPLETED, ENDED, STALLED -> Status.FAILED_PRECONDITION;
-                    case INBOX_FULL -> Status.RESOURCE_EXHAUSTED;
-                    case INVALID -> Status.INVALID_ARGUMENT;
-                    case DENIED -> Status.PERMISSION_DENIED;
-                    case RETRY -> Status.UNAVAILABLE;
-                };
+        Status status = switch (refusal) {
+            case NOT_FOUND -> Status.NOT_FOUND;
+            case EXISTS -> Status.ALREADY_EXISTS;
+            case NOT_COMPLETED, ENDED, STALLED -> Status.FAILED_PRECONDITION;
+            case INBOX_FULL -> Status.RESOURCE_EXHAUSTED;
+            case INVALID -> Status.INVALID_ARGUMENT;
+            case DENIED -> Status.PERMISSION_DENIED;
+            case RETRY -> Status.UNAVAILABLE;
+        };
         return status.withDescription(Refusal.messageOf(error)).asRuntimeException();
     }
 

@@ -1,7 +1,7 @@
 package dev.inlay.spring.internal.actor;
 
-import dev.inlay.internal.boot.ManagedRuntime;
 import dev.inlay.InlayRuntime;
+import dev.inlay.internal.boot.ManagedRuntime;
 import dev.inlay.spring.internal.lifecycle.LifecyclePhases;
 import dev.inlay.spring.internal.lifecycle.RunningLifecycle;
 import org.slf4j.Logger;
@@ -27,7 +27,8 @@ public final class ActorsLifecycle implements RunningLifecycle {
     @Override
     public void stop(Runnable callback) {
         running = false;
-        ManagedRuntime.of(runtime).stopServing()
+        ManagedRuntime.of(runtime)
+                .stopServing()
                 .doFinally(signal -> callback.run())
                 .subscribe(null, error -> LOG.warn("Actors did not stop gracefully: {}", error.toString()));
     }

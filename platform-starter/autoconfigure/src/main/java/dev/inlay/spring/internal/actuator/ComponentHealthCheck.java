@@ -1,10 +1,10 @@
 package dev.inlay.spring.internal.actuator;
 
-import dev.inlay.internal.boot.ManagedRuntime;
 import dev.inlay.InlayRuntime;
 import dev.inlay.component.ComponentStatus;
 import dev.inlay.component.ComponentStatus.State;
 import dev.inlay.error.InlayException;
+import dev.inlay.internal.boot.ManagedRuntime;
 import dev.inlay.internal.cluster.ClusterStatus;
 import dev.inlay.spring.internal.outbox.Outbox;
 import dev.inlay.time.TimeSource;
@@ -58,7 +58,8 @@ public final class ComponentHealthCheck {
         return Stream.of(
                         runtime.components().stream().map(ComponentStatus::name),
                         outbox.get().map(used -> OUTBOX),
-                        Stream.ofNullable(ManagedRuntime.of(runtime).secondInstanceWarning()).map(warning -> CLUSTER))
+                        Stream.ofNullable(ManagedRuntime.of(runtime).secondInstanceWarning())
+                                .map(warning -> CLUSTER))
                 .flatMap(Function.identity())
                 .distinct();
     }

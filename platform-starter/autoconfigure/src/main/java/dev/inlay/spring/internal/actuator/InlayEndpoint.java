@@ -1,10 +1,10 @@
 package dev.inlay.spring.internal.actuator;
 
-import dev.inlay.internal.boot.ManagedRuntime;
 import dev.inlay.InlayRuntime;
 import dev.inlay.error.InlayException;
 import dev.inlay.internal.actor.ActorRuntimeStatus;
 import dev.inlay.internal.actor.RawActorClient;
+import dev.inlay.internal.boot.ManagedRuntime;
 import dev.inlay.internal.job.client.RawJobClient;
 import dev.inlay.internal.job.model.ReservedJobs;
 import dev.inlay.internal.pubsub.RawPublishClient;
@@ -64,7 +64,9 @@ public final class InlayEndpoint {
                 jobs(),
                 (subscriptions, jobs) -> new ReportFields()
                         .with("appId", runtime.app().appId())
-                        .with("warning", ManagedRuntime.of(runtime).secondInstanceWarning() == null ? null : SECOND_INSTANCE)
+                        .with(
+                                "warning",
+                                ManagedRuntime.of(runtime).secondInstanceWarning() == null ? null : SECOND_INSTANCE)
                         .with("members", new MemberReport(runtime).read())
                         .with("actors", actors())
                         .with("subscriptions", subscriptions)

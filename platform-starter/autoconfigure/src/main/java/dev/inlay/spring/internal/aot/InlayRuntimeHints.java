@@ -1,10 +1,10 @@
 package dev.inlay.spring.internal.aot;
 
-import dev.inlay.spring.internal.modules.ModuleCheck;
 import dev.inlay.component.ComponentFactory;
 import dev.inlay.component.ComponentFactorySource;
 import dev.inlay.spring.internal.BlockingClients;
 import dev.inlay.spring.internal.datasource.DataSourceBeans;
+import dev.inlay.spring.internal.modules.ModuleCheck;
 import dev.inlay.spring.internal.redis.RedisConnectionProperties;
 import java.sql.Connection;
 import java.util.List;
@@ -65,7 +65,8 @@ final class InlayRuntimeHints implements RuntimeHintsRegistrar {
     }
 
     private static void addProviders(Class<?> service, RuntimeHints hints, @Nullable ClassLoader classes) {
-        ServiceLoader.load(service, classes).stream().forEach(provider -> hints.reflection()
-                .registerType(provider.type(), MemberCategory.INVOKE_DECLARED_CONSTRUCTORS));
+        ServiceLoader.load(service, classes).stream()
+                .forEach(provider ->
+                        hints.reflection().registerType(provider.type(), MemberCategory.INVOKE_DECLARED_CONSTRUCTORS));
     }
 }

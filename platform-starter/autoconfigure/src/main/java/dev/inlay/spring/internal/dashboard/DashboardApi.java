@@ -1,8 +1,8 @@
 package dev.inlay.spring.internal.dashboard;
 
-import dev.inlay.internal.boot.ManagedRuntime;
 import dev.inlay.InlayRuntime;
 import dev.inlay.codec.JsonCodec;
+import dev.inlay.internal.boot.ManagedRuntime;
 import dev.inlay.internal.cluster.ClusterStatus;
 import dev.inlay.internal.endpoint.DashboardRoutes;
 import dev.inlay.internal.host.ProcessName;
@@ -167,15 +167,16 @@ public final class DashboardApi {
                 parts.length > 1 ? parts[1] : "",
                 MessageHeaders.builder().add("content-type", "application/json").build(),
                 MessageBody.of(body));
-        return api.apply(request).flatMap(response -> response.body()
-                .toBytes(MAX_ANSWER)
-                .defaultIfEmpty(new byte[0])
-                .map(answer -> new Answer(response.status(), answer))
-                .onErrorReturn(
-                        MessageTooLargeException.class,
-                        new Answer(
-                                502,
-                                ("the answer has more than " + (MAX_ANSWER >> 20) + " MiB")
-                                        .getBytes(StandardCharsets.UTF_8))));
+        return api.apply(request)
+                .flatMap(response -> response.body()
+                        .toBytes(MAX_ANSWER)
+                        .defaultIfEmpty(new byte[0])
+                        .map(answer -> new Answer(response.status(), answer))
+                        .onErrorReturn(
+                                MessageTooLargeException.class,
+                                new Answer(
+                                        502,
+                                        ("the answer has more than " + (MAX_ANSWER >> 20) + " MiB")
+                                                .getBytes(StandardCharsets.UTF_8))));
     }
 }

@@ -24,7 +24,8 @@ final class Selection<E> {
     }
 
     /** Reads all entities. Those that the sort does not tell apart are in the order of their keys, so that pages do not overlap. */
-    static <T> Selection<Keyed<T>> of(KeySpaceEntities<T> entities, Predicate<? super T> filter, Sort sort, long limit) {
+    static <T> Selection<Keyed<T>> of(
+            KeySpaceEntities<T> entities, Predicate<? super T> filter, Sort sort, long limit) {
         Comparator<Keyed<T>> bySort = Comparator.comparing(Keyed::entity, comparator(sort));
         Selection<Keyed<T>> selection = new Selection<>(bySort.thenComparing(Keyed::key), limit);
         entities.forEachPage(keys -> entities.find(keys).stream()

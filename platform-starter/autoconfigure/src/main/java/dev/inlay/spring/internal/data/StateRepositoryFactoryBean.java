@@ -14,7 +14,8 @@ import org.springframework.data.repository.core.support.RepositoryFactoryBeanSup
 import org.springframework.data.repository.core.support.RepositoryFactorySupport;
 
 /** Creates the bean of one repository. */
-public final class StateRepositoryFactoryBean<R extends Repository<T, I>, T, I> extends RepositoryFactoryBeanSupport<R, T, I> {
+public final class StateRepositoryFactoryBean<R extends Repository<T, I>, T, I>
+        extends RepositoryFactoryBeanSupport<R, T, I> {
 
     private String store = "";
     private @Nullable BeanFactory beans;

@@ -1,9 +1,9 @@
 package dev.inlay.spring.internal.inbox;
 
 import dev.inlay.pubsub.CloudEvent;
+import dev.inlay.spring.outbox.ReactiveInbox;
 import java.util.List;
 import reactor.core.publisher.Mono;
-import dev.inlay.spring.outbox.ReactiveInbox;
 
 /** @param tables one table in each database, of which the one in the caller's transaction is used */
 public record R2dbcInbox(List<InboxTable> tables) implements ReactiveInbox {

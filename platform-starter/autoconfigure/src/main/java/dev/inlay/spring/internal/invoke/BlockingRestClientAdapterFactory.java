@@ -89,11 +89,12 @@ public final class BlockingRestClientAdapterFactory implements ExchangeAdapterFa
         protected ClientHttpResponse executeInternal(HttpHeaders headers) throws IOException {
             InvokeRequest request =
                     InvokeRequests.create(appId, method, uri, headers, MessageBody.of(body.toByteArray()));
-            Mono<Response> exchange = invoke.exchange(request).flatMap(response -> response.body()
-                    .toBytes(maxBodySize)
-                    .onErrorMap(error -> CallerErrors.explainResponse(error, appId))
-                    .defaultIfEmpty(new byte[0])
-                    .map(bytes -> new Response(response, bytes)));
+            Mono<Response> exchange = invoke.exchange(request)
+                    .flatMap(response -> response.body()
+                            .toBytes(maxBodySize)
+                            .onErrorMap(error -> CallerErrors.explainResponse(error, appId))
+                            .defaultIfEmpty(new byte[0])
+                            .map(bytes -> new Response(response, bytes)));
             Response response = timeout == null ? exchange.block() : exchange.block(timeout);
             if (response == null) {
                 throw new IOException("application " + appId + " returned no response");

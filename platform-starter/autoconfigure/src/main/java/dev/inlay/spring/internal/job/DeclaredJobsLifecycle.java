@@ -1,7 +1,7 @@
 package dev.inlay.spring.internal.job;
 
-import dev.inlay.internal.boot.ManagedRuntime;
 import dev.inlay.InlayRuntime;
+import dev.inlay.internal.boot.ManagedRuntime;
 import dev.inlay.internal.cluster.ClusterStatus;
 import dev.inlay.internal.job.client.DeclaredJobs;
 import dev.inlay.scheduler.JobSchedulerException;
@@ -32,7 +32,8 @@ public final class DeclaredJobsLifecycle implements RunningLifecycle, Applicatio
     private volatile @Nullable DeclaredJobs started;
     private volatile boolean running;
 
-    public DeclaredJobsLifecycle(ObjectProvider<InlayRuntime> runtime, JobMethodKind methods, ApplicationContext context) {
+    public DeclaredJobsLifecycle(
+            ObjectProvider<InlayRuntime> runtime, JobMethodKind methods, ApplicationContext context) {
         this.runtime = runtime;
         this.methods = methods;
         this.context = context;

@@ -83,8 +83,9 @@ final class FailureMethods {
 
     private static boolean hasParameters(List<Type> actual, List<ResolvableType> expected) {
         return actual.size() == expected.size()
-                && IntStream.range(0, actual.size()).allMatch(i -> ResolvableType.forType(actual.get(i))
-                        .toString()
-                        .equals(expected.get(i).toString()));
+                && IntStream.range(0, actual.size())
+                        .allMatch(i -> ResolvableType.forType(actual.get(i))
+                                .toString()
+                                .equals(expected.get(i).toString()));
     }
 }

@@ -1,7 +1,5 @@
 package dev.inlay.spring.internal.kubernetes;
 
-import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;
-import dev.inlay.spring.internal.modules.ModuleCheck;
 import dev.inlay.component.AppIdentity;
 import dev.inlay.internal.boot.RuntimeBuilder;
 import dev.inlay.internal.component.reload.HotReload;
@@ -11,6 +9,7 @@ import dev.inlay.internal.network.operator.ControlPlaneClient;
 import dev.inlay.internal.network.operator.ControlPlaneOptions;
 import dev.inlay.spring.InlayProperties;
 import dev.inlay.spring.InlayRuntimeCustomizer;
+import dev.inlay.spring.internal.modules.ModuleCheck;
 import dev.inlay.spring.internal.runtime.InlayAutoConfiguration;
 import dev.inlay.spring.internal.runtime.RuntimePropertiesMapper;
 import dev.inlay.time.TimeSource;
@@ -20,6 +19,7 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
+import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingBean;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnProperty;
 import org.springframework.boot.context.properties.source.InvalidConfigurationPropertyValueException;

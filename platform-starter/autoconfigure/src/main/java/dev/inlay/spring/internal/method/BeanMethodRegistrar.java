@@ -1,8 +1,8 @@
 package dev.inlay.spring.internal.method;
 
-import dev.inlay.internal.boot.ManagedRuntime;
 import dev.inlay.InlayRuntime;
 import dev.inlay.internal.app.AppHealth;
+import dev.inlay.internal.boot.ManagedRuntime;
 import dev.inlay.internal.call.WorkAdmission;
 import dev.inlay.internal.kotlin.KotlinMethods;
 import dev.inlay.internal.support.DetachedThreads;
@@ -139,7 +139,9 @@ public final class BeanMethodRegistrar
     @Override
     public void onApplicationEvent(AvailabilityChangeEvent<ReadinessState> event) {
         if (!found.isEmpty() && event.getState() == ReadinessState.ACCEPTING_TRAFFIC) {
-            ManagedRuntime.of(runtime.getObject()).startInbound(AppHealth.alwaysHealthy()).subscribe();
+            ManagedRuntime.of(runtime.getObject())
+                    .startInbound(AppHealth.alwaysHealthy())
+                    .subscribe();
         }
     }
 

@@ -57,7 +57,9 @@ public final class ModuleCheck {
         refuseIf(properties.internalGrpcPort() != null, "inlay.internal-grpc-port");
         refuseIf(properties.start().port() == StartProperties.Port.ALWAYS, "inlay.start.port=always");
         refuseIf(resolution != null && resolution.type() != null, "inlay.name-resolution");
-        refuseIf(properties.invoke().serve() && environment.containsProperty("inlay.invoke.serve"), "inlay.invoke.serve");
+        refuseIf(
+                properties.invoke().serve() && environment.containsProperty("inlay.invoke.serve"),
+                "inlay.invoke.serve");
     }
 
     private static void refuseIf(boolean isUsed, String feature) {

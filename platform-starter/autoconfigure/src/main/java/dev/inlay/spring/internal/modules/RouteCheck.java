@@ -1,9 +1,9 @@
 package dev.inlay.spring.internal.modules;
 
-import dev.inlay.internal.component.ComponentResources;
-import dev.inlay.component.MetadataItem;
 import dev.inlay.component.ComponentManifest;
+import dev.inlay.component.MetadataItem;
 import dev.inlay.internal.boot.MissingModuleException;
+import dev.inlay.internal.component.ComponentResources;
 import dev.inlay.internal.component.Manifests;
 import dev.inlay.internal.component.ResourceKind;
 import dev.inlay.spring.InlayProperties;
@@ -30,7 +30,9 @@ public final class RouteCheck {
 
     /** @throws MissingModuleException if the runtime would call a route */
     public static void run(ListableBeanFactory beans, Manifests manifests, InlayProperties properties) {
-        manifests.resources(ResourceKind.SUBSCRIPTION).forEach(each -> refuse("The Subscription '" + each.name() + "'"));
+        manifests
+                .resources(ResourceKind.SUBSCRIPTION)
+                .forEach(each -> refuse("The Subscription '" + each.name() + "'"));
         Set<String> bindings = routesOfBindings(manifests, properties);
         for (String name : beans.getBeanNamesForAnnotation(Controller.class)) {
             Stream.ofNullable(beans.getType(name, false))
@@ -53,7 +55,8 @@ public final class RouteCheck {
             if (component.type().startsWith("bindings.")) {
                 routes.add(join(component.name(), ""));
                 for (MetadataItem item : component.metadata()) {
-                    if (item instanceof MetadataItem.Value(String field, String value) && field.equalsIgnoreCase("route")) {
+                    if (item instanceof MetadataItem.Value(String field, String value)
+                            && field.equalsIgnoreCase("route")) {
                         routes.add(join(value, ""));
                     }
                 }
@@ -75,7 +78,8 @@ public final class RouteCheck {
         ReflectionUtils.doWithMethods(controller, method -> {
             RequestMapping mapping = AnnotatedElementUtils.findMergedAnnotation(method, RequestMapping.class);
             if (mapping != null) {
-                boolean takesPost = mapping.method().length == 0 || List.of(mapping.method()).contains(RequestMethod.POST);
+                boolean takesPost = mapping.method().length == 0
+                        || List.of(mapping.method()).contains(RequestMethod.POST);
                 for (String prefix : outer == null ? List.of("") : pathsOf(outer)) {
                     pathsOf(mapping).forEach(path -> routes.add(new MappedRoute(join(prefix, path), takesPost)));
                 }
@@ -90,6 +94,9 @@ public final class RouteCheck {
 
     /** A placeholder for a base path, as Dapr's SDK has one, is empty by default. */
     private static String join(String prefix, String path) {
-        return ("/" + prefix + "/" + path).replaceAll("\\$\\{[^}]*}", "").replaceAll("/+", "/").replaceFirst("/$", "");
+        return ("/" + prefix + "/" + path)
+                .replaceAll("\\$\\{[^}]*}", "")
+                .replaceAll("/+", "/")
+                .replaceFirst("/$", "");
     }
 }

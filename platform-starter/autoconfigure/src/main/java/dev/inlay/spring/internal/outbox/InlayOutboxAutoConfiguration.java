@@ -1,10 +1,8 @@
 package dev.inlay.spring.internal.outbox;
 
-import dev.inlay.internal.boot.ManagedRuntime;
-import dev.inlay.spring.internal.inbox.R2dbcInbox;
-import dev.inlay.spring.internal.inbox.JdbcInbox;
 import dev.inlay.InlayRuntime;
 import dev.inlay.component.AppIdentity;
+import dev.inlay.internal.boot.ManagedRuntime;
 import dev.inlay.internal.cluster.ClusterStatus;
 import dev.inlay.internal.cluster.InstanceSigns;
 import dev.inlay.internal.job.client.JobChanges;
@@ -22,6 +20,8 @@ import dev.inlay.pubsub.PublishClient;
 import dev.inlay.spring.InlayProperties;
 import dev.inlay.spring.internal.LateLookup;
 import dev.inlay.spring.internal.inbox.InboxTable;
+import dev.inlay.spring.internal.inbox.JdbcInbox;
+import dev.inlay.spring.internal.inbox.R2dbcInbox;
 import dev.inlay.spring.internal.runtime.InlayAutoConfiguration;
 import dev.inlay.spring.internal.sql.ApplicationDatabases;
 import dev.inlay.spring.internal.sql.TableCreation;

@@ -14,8 +14,11 @@ public record OutboxMetrics(Outbox outbox) implements MeterBinder {
         Gauge.builder("inlay.outbox.waiting", outbox, Outbox::waiting)
                 .description("The events that are committed and not published yet.")
                 .register(registry);
-        TimeGauge.builder("inlay.outbox.lag", outbox, TimeUnit.MILLISECONDS, all -> all.lag()
-                        .toMillis())
+        TimeGauge.builder(
+                        "inlay.outbox.lag",
+                        outbox,
+                        TimeUnit.MILLISECONDS,
+                        all -> all.lag().toMillis())
                 .description("The age of the oldest event that is not published yet.")
                 .register(registry);
         Gauge.builder("inlay.outbox.rejected", outbox, Outbox::rejected)

@@ -63,7 +63,8 @@ public final class RelayLease {
     }
 
     static TableSchema schema(SqlDatabase database, OutboxSettings settings) {
-        return new TableSchema(database, settings.mayCreateTables().test(database), tableOf(settings), List.of(DEFINITION));
+        return new TableSchema(
+                database, settings.mayCreateTables().test(database), tableOf(settings), List.of(DEFINITION));
     }
 
     static String tableOf(OutboxSettings settings) {
@@ -97,8 +98,10 @@ public final class RelayLease {
 
     /** Keeps the lease, or takes it if it is free. Creates the table if it is missing. To be called each second. */
     Mono<Void> renew() {
-        return keepOrTake().onErrorResume(InvalidDataAccessResourceUsageException.class, missing -> schema.initialize()
-                .then(keepOrTake()));
+        return keepOrTake()
+                .onErrorResume(
+                        InvalidDataAccessResourceUsageException.class,
+                        missing -> schema.initialize().then(keepOrTake()));
     }
 
     private Mono<Void> keepOrTake() {

@@ -1,8 +1,8 @@
 package dev.inlay.spring.internal.report;
 
-import dev.inlay.internal.boot.ManagedRuntime;
 import dev.inlay.InlayRuntime;
 import dev.inlay.internal.actor.RawActorClient;
+import dev.inlay.internal.boot.ManagedRuntime;
 import dev.inlay.internal.cluster.ClusterStatus;
 import dev.inlay.internal.cluster.PortlessAddress;
 import dev.inlay.internal.placement.ActorLocation;
@@ -33,14 +33,16 @@ public record MemberReport(InlayRuntime runtime) {
                         .thenComparing(member -> member.app().appId())
                         .thenComparing(member -> String.valueOf(member.address())))
                 .toList();
-        return ReportFields.section(members, member -> member(
-                                member.app().appId(),
-                                member.address(),
-                                isSelf.test(member),
-                                member.actorTypes().size())
-                        .with("serving", member.isServing())
-                        .with("calledThroughDatabase", member.isCalledThroughDatabase() ? true : null)
-                        .with("instance", member.instance().isEmpty() ? null : member.instance()))
+        return ReportFields.section(
+                        members,
+                        member -> member(
+                                        member.app().appId(),
+                                        member.address(),
+                                        isSelf.test(member),
+                                        member.actorTypes().size())
+                                .with("serving", member.isServing())
+                                .with("calledThroughDatabase", member.isCalledThroughDatabase() ? true : null)
+                                .with("instance", member.instance().isEmpty() ? null : member.instance()))
                 .with("hasLease", cluster.hasLease());
     }
 

@@ -1,12 +1,12 @@
 package dev.inlay.spring.internal.report;
 
-import dev.inlay.internal.boot.ManagedRuntime;
 import dev.inlay.InlayRuntime;
 import dev.inlay.component.Component;
 import dev.inlay.component.ComponentStatus;
 import dev.inlay.internal.actor.RawActorClient;
 import dev.inlay.internal.actor.RuntimeActors;
 import dev.inlay.internal.app.AppChannel;
+import dev.inlay.internal.boot.ManagedRuntime;
 import dev.inlay.internal.cluster.ClusterStatus;
 import dev.inlay.internal.cluster.InstanceSigns;
 import dev.inlay.internal.cluster.PortlessAddress;
@@ -131,7 +131,8 @@ public final class StartupSummary implements ApplicationListener<AvailabilityCha
     private String closedPort(InlayRuntime runtime) {
         InlayProperties properties = beans.getBean(InlayProperties.class);
         boolean opensWhenNeeded =
-                properties.start().effectivePort(ManagedRuntime.of(runtime).clusterStatus() != null) == StartProperties.Port.WHEN_NEEDED;
+                properties.start().effectivePort(ManagedRuntime.of(runtime).clusterStatus() != null)
+                        == StartProperties.Port.WHEN_NEEDED;
         if (runtime.internalAddress() != null
                 || !opensWhenNeeded
                 || properties.cluster().role() == InlayProperties.Cluster.Role.CLIENT

@@ -1,9 +1,9 @@
 package dev.inlay.spring.internal.runtime;
 
-import dev.inlay.internal.support.ComponentTexts;
 import dev.inlay.internal.cluster.move.DataLocationException;
 import dev.inlay.internal.encryption.AesKey;
 import dev.inlay.internal.encryption.Keyring;
+import dev.inlay.internal.support.ComponentTexts;
 import dev.inlay.spring.EncryptionProperties;
 
 /** Reads the keys in the properties. */

@@ -46,8 +46,7 @@ public final class EarlyRuntimeSettings implements AutoCloseable {
         InlayProperties properties = Binder.get(environment)
                 .bindOrCreate("inlay", Bindable.of(InlayProperties.class), new IgnoreErrorsBindHandler());
         AppIdentity app = new AppIdentityResolver(environment, sources()).resolve(properties);
-        RuntimeBuilder builder =
-                new RuntimePropertiesMapper(properties, environment).runtimeBuilder(app, factories());
+        RuntimeBuilder builder = new RuntimePropertiesMapper(properties, environment).runtimeBuilder(app, factories());
         if (!properties.kubernetes().enabled()) {
             return builder;
         }
@@ -74,8 +73,7 @@ public final class EarlyRuntimeSettings implements AutoCloseable {
     private List<ComponentFactory> factories() {
         List<ComponentFactory> factories = new ArrayList<>();
         ClassLoader classes = application.getClassLoader();
-        if (ModuleCheck.HAS_REDIS
-                && OnRedisAddressCondition.hasAddress(environment)) {
+        if (ModuleCheck.HAS_REDIS && OnRedisAddressCondition.hasAddress(environment)) {
             RedisConnectionProperties redis = RedisConnectionProperties.of(environment);
             // An SSL bundle is a bean.
             if (redis.ssl().bundle() == null) {

@@ -1,8 +1,5 @@
 package dev.inlay.spring.internal.runtime;
 
-import dev.inlay.internal.component.Manifests;
-import dev.inlay.spring.internal.modules.RouteCheck;
-import dev.inlay.spring.internal.modules.ModuleCheck;
 import dev.inlay.InlayRuntime;
 import dev.inlay.codec.JsonCodec;
 import dev.inlay.component.AppIdentity;
@@ -12,6 +9,7 @@ import dev.inlay.internal.app.AppChannel;
 import dev.inlay.internal.boot.RuntimeBuilder;
 import dev.inlay.internal.call.EventContext;
 import dev.inlay.internal.call.StoredContext;
+import dev.inlay.internal.component.Manifests;
 import dev.inlay.internal.job.client.JobChanges;
 import dev.inlay.internal.message.AppMiddleware;
 import dev.inlay.internal.pubsub.TurnMessages;
@@ -30,6 +28,8 @@ import dev.inlay.spring.internal.contract.ContractLifecycle;
 import dev.inlay.spring.internal.json.ApplicationCodec;
 import dev.inlay.spring.internal.lifecycle.ComponentsLifecycle;
 import dev.inlay.spring.internal.lifecycle.RuntimeStarter;
+import dev.inlay.spring.internal.modules.ModuleCheck;
+import dev.inlay.spring.internal.modules.RouteCheck;
 import dev.inlay.spring.internal.report.DiscardedCallCheck;
 import dev.inlay.spring.internal.report.StartupSummary;
 import dev.inlay.spring.internal.report.StrandedWorkLog;

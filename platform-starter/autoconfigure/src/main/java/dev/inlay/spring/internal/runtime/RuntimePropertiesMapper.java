@@ -1,6 +1,5 @@
 package dev.inlay.spring.internal.runtime;
 
-import dev.inlay.internal.component.ComponentResources;
 import dev.inlay.InlayRuntime;
 import dev.inlay.RuntimeOptions;
 import dev.inlay.component.AppIdentity;
@@ -10,6 +9,7 @@ import dev.inlay.component.ComponentMetadata;
 import dev.inlay.component.MetadataItem;
 import dev.inlay.component.ResourceSource;
 import dev.inlay.internal.boot.RuntimeBuilder;
+import dev.inlay.internal.component.ComponentResources;
 import dev.inlay.internal.component.Manifests;
 import dev.inlay.internal.component.ResourceKind;
 import dev.inlay.internal.lock.LazyLockStore;

@@ -1,8 +1,8 @@
 package dev.inlay.spring.internal.serving;
 
-import dev.inlay.spring.internal.modules.ModuleCheck;
 import dev.inlay.internal.app.AppChannel;
 import dev.inlay.spring.InlayProperties;
+import dev.inlay.spring.internal.modules.ModuleCheck;
 import dev.inlay.spring.internal.runtime.InlayAutoConfiguration;
 import dev.inlay.spring.internal.web.MissingRouteMapping;
 import dev.inlay.spring.internal.web.MissingRouteResolver;

@@ -1,9 +1,9 @@
 package dev.inlay.spring.internal.serving;
 
-import dev.inlay.internal.boot.ManagedRuntime;
 import dev.inlay.InlayRuntime;
 import dev.inlay.internal.app.AppChannel;
 import dev.inlay.internal.app.AppHealth;
+import dev.inlay.internal.boot.ManagedRuntime;
 import dev.inlay.internal.cluster.PortlessAddress;
 import dev.inlay.peer.PeerAddress;
 import dev.inlay.spring.InlayProperties;
@@ -76,7 +76,8 @@ public final class ServingLifecycle implements RunningLifecycle, ApplicationList
             return;
         }
         long startTime = time.nanoTime();
-        ManagedRuntime.of(runtime).serve(channel)
+        ManagedRuntime.of(runtime)
+                .serve(channel)
                 .then(ManagedRuntime.of(runtime).startInbound(AppHealth.alwaysHealthy()))
                 .block();
         PeerAddress address = runtime.internalAddress();
@@ -107,7 +108,8 @@ public final class ServingLifecycle implements RunningLifecycle, ApplicationList
     @Override
     public void stop(Runnable callback) {
         running = false;
-        ManagedRuntime.of(runtime).drain()
+        ManagedRuntime.of(runtime)
+                .drain()
                 .timeout(stopTimeout, time.scheduler())
                 .doFinally(signal -> callback.run())
                 .subscribe(null, error -> LOG.warn("Serving did not stop gracefully: {}", error.toString()));

@@ -8,7 +8,7 @@ final class StartGuesses {
 
     private StartGuesses() {}
 
-static boolean mayKeepPortClosed(Environment environment) {
+    static boolean mayKeepPortClosed(Environment environment) {
         try {
             String port = environment.getProperty("inlay.start.port");
             return (port == null ? mayHaveCluster(environment) : !port.strip().equalsIgnoreCase("always"))
@@ -19,7 +19,7 @@ static boolean mayKeepPortClosed(Environment environment) {
         }
     }
 
-static boolean mayHaveCluster(Environment environment) {
+    static boolean mayHaveCluster(Environment environment) {
         try {
             String store = environment.getProperty("inlay.cluster.store");
             String url = environment.getProperty("spring.datasource.url", "");
@@ -30,5 +30,4 @@ static boolean mayHaveCluster(Environment environment) {
             return true;
         }
     }
-
 }

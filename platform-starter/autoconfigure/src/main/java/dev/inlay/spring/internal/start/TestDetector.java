@@ -20,7 +20,8 @@ final class TestDetector {
 
     /** Must be called on the thread that starts the application. */
     static boolean isTest() {
-        return StackWalker.getInstance().walk(frames -> frames.map(StackWalker.StackFrame::getClassName)
-                .anyMatch(name -> TEST_PACKAGES.stream().anyMatch(name::startsWith)));
+        return StackWalker.getInstance()
+                .walk(frames -> frames.map(StackWalker.StackFrame::getClassName)
+                        .anyMatch(name -> TEST_PACKAGES.stream().anyMatch(name::startsWith)));
     }
 }

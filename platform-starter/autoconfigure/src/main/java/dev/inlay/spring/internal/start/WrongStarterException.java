@@ -10,7 +10,7 @@ public final class WrongStarterException extends IllegalStateException {
 
     private final String expected;
 
-public WrongStarterException(String version, int major, List<Integer> found) {
+    public WrongStarterException(String version, int major, List<Integer> found) {
         super("The application uses Spring Boot " + version + ", but Inlay's starter on the class path is "
                 + (found.isEmpty()
                         ? "missing."

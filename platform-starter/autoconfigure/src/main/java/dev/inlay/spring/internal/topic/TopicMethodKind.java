@@ -104,7 +104,8 @@ public final class TopicMethodKind implements MethodKind<Topic> {
     public void add(BeanMethod method, Topic topic) {
         String name = text(topic.name());
         if (name.isEmpty()) {
-            throw new InvalidBeanMethodException(method, Topic.class, "has an empty name (expected: the name of a topic)");
+            throw new InvalidBeanMethodException(
+                    method, Topic.class, "has an empty name (expected: the name of a topic)");
         }
         String id = text(topic.id());
         Subscription settings = new Subscription(

@@ -25,10 +25,11 @@ public final class InnoDb {
 
     /** Whether the database is one of the two. The first answer comes on another thread, because the question may block. */
     public Mono<Boolean> isUsed() {
-        return Mono.fromSupplier(() -> isUsed).switchIfEmpty(Mono.defer(() -> database.product()
-                .subscribeOn(Schedulers.boundedElastic())
-                .map(SqlProduct.MYSQL::hasName)
-                .doOnNext(found -> isUsed = found)));
+        return Mono.fromSupplier(() -> isUsed)
+                .switchIfEmpty(Mono.defer(() -> database.product()
+                        .subscribeOn(Schedulers.boundedElastic())
+                        .map(SqlProduct.MYSQL::hasName)
+                        .doOnNext(found -> isUsed = found)));
     }
 
     /**

@@ -31,8 +31,9 @@ final class ComponentsHealthContributor implements CompositeReactiveHealthContri
     }
 
     private ReactiveHealthContributor indicator(String name) {
-        return (ReactiveHealthIndicator) () -> check.check(name).map(health -> Health.status(health.status())
-                .withDetails(health.details())
-                .build());
+        return (ReactiveHealthIndicator) () -> check.check(name)
+                .map(health -> Health.status(health.status())
+                        .withDetails(health.details())
+                        .build());
     }
 }

@@ -35,8 +35,10 @@ public class InlayHealthAutoConfiguration {
         CompositeReactiveHealthContributor inlayHealthContributor(
                 InlayRuntime runtime, InlayProperties properties, ObjectProvider<OutboxLifecycle> outbox) {
             return new ComponentsHealthContributor(new ComponentHealthCheck(
-                    runtime, properties.healthTimeout(), TimeSource.system(), () -> outbox.stream()
-                            .flatMap(OutboxLifecycle::outbox)));
+                    runtime,
+                    properties.healthTimeout(),
+                    TimeSource.system(),
+                    () -> outbox.stream().flatMap(OutboxLifecycle::outbox)));
         }
     }
 }

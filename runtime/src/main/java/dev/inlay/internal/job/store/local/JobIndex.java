@@ -64,9 +64,10 @@ final class JobIndex {
                 numbers.mapToObj(number -> new StoreGet(prefix + number)).toList();
         return reads.isEmpty()
                 ? Mono.empty()
-                : store.get().flatMap(ready -> ready.bulkGet(reads, PARALLELISM)
-                        .map(this::document)
-                        .collectList());
+                : store.get()
+                        .flatMap(ready -> ready.bulkGet(reads, PARALLELISM)
+                                .map(this::document)
+                                .collectList());
     }
 
     private Document document(StoreGetResult result) {

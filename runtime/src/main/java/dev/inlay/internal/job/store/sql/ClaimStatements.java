@@ -257,7 +257,8 @@ final class ClaimStatements {
 
     /** @param next null deletes the job */
     JobUpdate finish(Trigger trigger, @Nullable NextAttempt next) {
-        return new JobUpdate(next == null ? end : reschedule, () -> finishParameters(replicas.ownQueue(), trigger, next));
+        return new JobUpdate(
+                next == null ? end : reschedule, () -> finishParameters(replicas.ownQueue(), trigger, next));
     }
 
     /** The same for a connection of the application, which knows the table by this name. */

@@ -67,9 +67,12 @@ public final class JobStatements {
 
     /** Keeps an existing job, and does not wait for a transaction that is changing that job. */
     JobUpdate createWithoutWaiting(Trigger first, Supplier<String> queue, @Nullable Any data) {
-        return new JobUpdate(createUnlessVisible, () -> Stream.concat(
-                        Arrays.stream(rows.values(first, queue.get(), data)), Stream.of(scope.stored(first.key())))
-                .toArray());
+        return new JobUpdate(
+                createUnlessVisible,
+                () -> Stream.concat(
+                                Arrays.stream(rows.values(first, queue.get(), data)),
+                                Stream.of(scope.stored(first.key())))
+                        .toArray());
     }
 
     /** Schedules jobs with their progress, in place of those with the same keys. */

@@ -26,8 +26,8 @@ record SqlJobListing(JobRows rows, JobReader reads, StagedTasks staged) implemen
 
     @Override
     public Mono<List<String>> queues(String prefix) {
-        return reads.read(
-                session -> rows
+        return reads.read(session ->
+                rows
                         .dialect()
                         .queues(
                                 session,

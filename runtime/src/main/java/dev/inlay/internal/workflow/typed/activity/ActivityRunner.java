@@ -147,9 +147,9 @@ public final class ActivityRunner {
         Mono<ActivityInput> bound = attempt.willBeSkipped()
                 ? Mono.just(ActivityInput.asStored(task, reader))
                 : ActivityInput.bind(task, reader);
-        Mono<ActivityResponse> response = bound.flatMap(
-                        input -> traced(activity, target, Mono.defer(() -> admitted(activity, target, attempt, input)))
-                                .map(json -> succeeded(activity, attempt, input, json)))
+        Mono<ActivityResponse> response = bound.flatMap(input -> traced(
+                                activity, target, Mono.defer(() -> admitted(activity, target, attempt, input)))
+                        .map(json -> succeeded(activity, attempt, input, json)))
                 // What fails because the application has stopped is no attempt, and is left to another instance.
                 .doOnError(RunAbortedException.class, aborted -> logAborted(attempt, name, aborted))
                 .onErrorResume(
@@ -225,12 +225,14 @@ public final class ActivityRunner {
         }
         // An aborted attempt is repeated under its own task id, which must still be able to commit.
         return result.onErrorResume(
-                ActivityRunner::isAttempt, failure -> committedResult(activity, target, attempt, transactions)
-                        .switchIfEmpty(Mono.error(failure)));
+                ActivityRunner::isAttempt,
+                failure ->
+                        committedResult(activity, target, attempt, transactions).switchIfEmpty(Mono.error(failure)));
     }
 
     /** A failed attempt may have committed, or still commit, after a timeout or a lost connection. Until that is known, it has no outcome. */
-    private Mono<String> committedResult(ActivityInvocation activity, Target target, Attempt attempt, ExactlyOnce transactions) {
+    private Mono<String> committedResult(
+            ActivityInvocation activity, Target target, Attempt attempt, ExactlyOnce transactions) {
         Mono<String> abandon =
                 transactions.abandon(attempt.idempotencyKey(), activity.task().getEventId());
         return (transactions.blocks() ? onThread(abandon) : leavingThread(ApplicationCode.run(abandon)))

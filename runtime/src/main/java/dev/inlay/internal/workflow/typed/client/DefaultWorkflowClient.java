@@ -260,7 +260,10 @@ public final class DefaultWorkflowClient implements WorkflowClient {
     }
 
     private static Mono<StoredInstance> existing(Workflows workflows, String id) {
-        return workflows.read(id).filter(StoredInstance::exists).switchIfEmpty(Mono.error(Refusal.NOT_FOUND::exception));
+        return workflows
+                .read(id)
+                .filter(StoredInstance::exists)
+                .switchIfEmpty(Mono.error(Refusal.NOT_FOUND::exception));
     }
 
     @Override

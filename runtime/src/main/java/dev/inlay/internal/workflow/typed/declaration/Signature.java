@@ -38,15 +38,14 @@ public record Signature(Method method, List<Type> parameters, Type result, Retur
     /** @param owner has or inherits the method */
     public static Signature of(Class<?> owner, Method method) {
         ReturnStyle style = ReturnStyle.of(method);
-        Type result =
-                switch (style) {
-                    case VALUE, FUTURE, FLOW -> method.getGenericReturnType();
-                    case SUSPENDING -> KotlinMethods.result(method);
-                    case PUBLISHER, STAGE ->
-                        method.getGenericReturnType() instanceof ParameterizedType generic
-                                ? generic.getActualTypeArguments()[0]
-                                : Object.class;
-                };
+        Type result = switch (style) {
+            case VALUE, FUTURE, FLOW -> method.getGenericReturnType();
+            case SUSPENDING -> KotlinMethods.result(method);
+            case PUBLISHER, STAGE ->
+                method.getGenericReturnType() instanceof ParameterizedType generic
+                        ? generic.getActualTypeArguments()[0]
+                        : Object.class;
+        };
         Signature signature = new Signature(
                 method,
                 KotlinMethods.parameters(method).stream()

@@ -49,8 +49,9 @@ final class SignatureCheck {
     /** @param document of the root type, with {@code %s} in the place of this type */
     private void visit(Type type, String document) {
         if (type instanceof TypeVariable<?> variable) {
-            if (records.stream().noneMatch(each -> List.<Type>of(each.getTypeParameters())
-                            .contains(variable))
+            if (records.stream()
+                            .noneMatch(each ->
+                                    List.<Type>of(each.getTypeParameters()).contains(variable))
                     && variable.getBounds()[0].equals(Object.class)) {
                 problems.add("has the type variable " + variable + " in " + root.getTypeName()
                         + ", whose objects would arrive as maps (expected: a class in its place)");

@@ -67,7 +67,12 @@ final class Cancellation {
     private boolean isStopping;
     private boolean isEnding;
 
-    Cancellation(WorkflowGeneration run, Journal journal, Dispatcher dispatcher, Branches branches, ExecutorVersion version) {
+    Cancellation(
+            WorkflowGeneration run,
+            Journal journal,
+            Dispatcher dispatcher,
+            Branches branches,
+            ExecutorVersion version) {
         this.run = run;
         this.journal = journal;
         this.dispatcher = dispatcher;

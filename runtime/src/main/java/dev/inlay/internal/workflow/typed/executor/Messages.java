@@ -176,8 +176,7 @@ public final class Messages {
                             + ": " + text + " (cure: give " + type.type().getSimpleName()
                             + " a method that takes the signal, or terminate the workflow)"));
         }
-        LoggerFactory.getLogger(Messages.class)
-                .warn("The workflow '{}' ignores an event: {}", run.instanceId(), text);
+        LoggerFactory.getLogger(Messages.class).warn("The workflow '{}' ignores an event: {}", run.instanceId(), text);
         journal.notes().addSkippedEvents(place);
         reply(failure(event.getInlayCall().getUpdateId(), new IllegalArgumentException(text)));
     }

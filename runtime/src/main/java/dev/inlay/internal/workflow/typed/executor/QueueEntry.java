@@ -54,7 +54,8 @@ final class QueueEntry {
     private boolean isSteppingAside;
 
     /** @param settings null if the workflow has no queue */
-    QueueEntry(WorkflowGeneration run, String queue, @Nullable QueueSettings settings, RunParts parts, JsonCodec codec) {
+    QueueEntry(
+            WorkflowGeneration run, String queue, @Nullable QueueSettings settings, RunParts parts, JsonCodec codec) {
         this.run = run;
         this.journal = parts.journal();
         this.tasks = parts.tasks();

@@ -25,7 +25,11 @@ public final class Replay implements Interpreter.Engine {
     private final Function<Interpreter, String> question;
     private String answer = "";
 
-    private Replay(Catalog catalog, WorkflowGeneration run, List<HistoryEvent> history, Function<Interpreter, String> question) {
+    private Replay(
+            Catalog catalog,
+            WorkflowGeneration run,
+            List<HistoryEvent> history,
+            Function<Interpreter, String> question) {
         this.interpreter = new Interpreter(catalog, run, history, NewEvents.none(), this);
         this.question = question;
     }
@@ -35,7 +39,10 @@ public final class Replay implements Interpreter.Engine {
      * @throws StuckException if the code does not fit the history
      */
     public static String ask(
-            Catalog catalog, WorkflowGeneration run, List<HistoryEvent> history, Function<Interpreter, String> question) {
+            Catalog catalog,
+            WorkflowGeneration run,
+            List<HistoryEvent> history,
+            Function<Interpreter, String> question) {
         Replay replay = new Replay(catalog, run, history, question);
         try (Interpreter code = replay.interpreter) {
             code.run();

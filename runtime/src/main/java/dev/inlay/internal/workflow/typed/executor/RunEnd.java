@@ -25,7 +25,12 @@ final class RunEnd {
     /** The failures that no code has seen. */
     private final Map<Branch, Supplier<WorkflowFailure>> unseen = new LinkedHashMap<>();
 
-    RunEnd(WorkflowGeneration run, Journal journal, Branches branches, Cancellation cancellation, ExecutorVersion version) {
+    RunEnd(
+            WorkflowGeneration run,
+            Journal journal,
+            Branches branches,
+            Cancellation cancellation,
+            ExecutorVersion version) {
         this.run = run;
         this.journal = journal;
         this.branches = branches;

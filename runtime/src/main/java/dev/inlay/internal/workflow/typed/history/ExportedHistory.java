@@ -40,7 +40,8 @@ public record ExportedHistory(WorkflowGeneration run, List<HistoryEvent> events)
                     .filter(HistoryEvent::hasExecutionStarted)
                     .findFirst()
                     .orElseThrow(() -> invalid("the workflow had not begun", null));
-            return new ExportedHistory(new WorkflowGeneration(JsonText.text(id), 1, start.getExecutionStarted()), events);
+            return new ExportedHistory(
+                    new WorkflowGeneration(JsonText.text(id), 1, start.getExecutionStarted()), events);
         } catch (CodecException | InvalidProtocolBufferException e) {
             throw invalid(String.valueOf(e.getMessage()), e);
         }

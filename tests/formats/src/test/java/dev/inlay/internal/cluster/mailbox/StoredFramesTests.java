@@ -65,11 +65,12 @@ class StoredFramesTests {
     @ValueSource(booleans = {true, false})
     void anEncryptedCallAndItsResultOpenWithTheKey(boolean encrypts) throws IOException {
         List<Row> rows = rows("encrypted");
-        assertThat(rows).hasSize(2).allSatisfy(row -> assertThat(
-                        Frame.read(row.frames()).get(0).payload())
-                .startsWith(1)
-                .asString()
-                .endsWith("||key-2026"));
+        assertThat(rows)
+                .hasSize(2)
+                .allSatisfy(row -> assertThat(Frame.read(row.frames()).get(0).payload())
+                        .startsWith(1)
+                        .asString()
+                        .endsWith("||key-2026"));
 
         assertOpens(rows, encrypts, "Zürich");
     }

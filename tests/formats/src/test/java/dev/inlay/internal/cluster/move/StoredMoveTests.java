@@ -66,8 +66,10 @@ class StoredMoveTests {
     @Test
     void marksInTheStateStoreTellTheClustersOwnKeysActorsAndJobsFromCopies() throws IOException {
         Map<String, String> stored = entries("state");
-        StateStore store =
-                reading(StateStore.class, "get", request -> Mono.justOrEmpty(stored.get(((StoreGet) request).key()))
+        StateStore store = reading(
+                StateStore.class,
+                "get",
+                request -> Mono.justOrEmpty(stored.get(((StoreGet) request).key()))
                         .map(text -> new StoredValue(StateValue.json(text.getBytes(UTF_8)), "1")));
         ExistingData existing = new ExistingData(new StateMarks(store, KEYS), stored.size());
         List<String> keys = List.of("shop||own", "shop||cart", "shop||Counter||c||other", "shop||Counter||d||other");

@@ -114,8 +114,9 @@ class InboxTableTests {
 
                 clock.advanceTimeBy(Duration.ofSeconds(15));
 
-                await().atMost(LIMIT).until(() -> table.queryForList("SELECT id FROM inlay_inbox")
-                        .isEmpty());
+                await().atMost(LIMIT)
+                        .until(() ->
+                                table.queryForList("SELECT id FROM inlay_inbox").isEmpty());
                 real.stop().block(LIMIT);
             }
         }

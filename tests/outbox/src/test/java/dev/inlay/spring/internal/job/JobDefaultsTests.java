@@ -1,6 +1,5 @@
 package dev.inlay.spring.internal.job;
 
-import dev.inlay.internal.boot.ManagedRuntime;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.catchThrowable;
@@ -9,6 +8,7 @@ import static org.junit.jupiter.api.Assertions.assertTimeoutPreemptively;
 
 import com.zaxxer.hikari.HikariDataSource;
 import dev.inlay.InlayRuntime;
+import dev.inlay.internal.boot.ManagedRuntime;
 import dev.inlay.internal.job.run.JobRegistry;
 import dev.inlay.internal.schedule.JobTarget;
 import dev.inlay.internal.workflow.LazyWorkflows;
@@ -418,8 +418,8 @@ public class JobDefaultsTests {
                     jobs(second).schedule("report", LATER);
 
                     await().atMost(LIMIT)
-                            .untilAsserted(() -> assertThat(
-                                            ManagedRuntime.of(second.getBean(InlayRuntime.class)).secondInstanceWarning())
+                            .untilAsserted(() -> assertThat(ManagedRuntime.of(second.getBean(InlayRuntime.class))
+                                            .secondInstanceWarning())
                                     .contains("uses the same database", "inlay.cluster.store"));
                 }));
     }

@@ -82,9 +82,10 @@ class FailoverTests {
             admin.execute("ALTER DATABASE shop RESET default_transaction_read_only");
             broker.rejects = message -> false;
 
-            await().atMost(LIMIT).untilAsserted(() -> assertThat(
-                            database.queryForObject("SELECT COUNT(*) FROM inlay_outbox", Long.class))
-                    .isZero());
+            await().atMost(LIMIT)
+                    .untilAsserted(
+                            () -> assertThat(database.queryForObject("SELECT COUNT(*) FROM inlay_outbox", Long.class))
+                                    .isZero());
             assertThat(broker.events()).containsExactly("1", "2");
             // A connection that the outbox has not come across is the application's concern.
             pool.getHikariPoolMXBean().softEvictConnections();

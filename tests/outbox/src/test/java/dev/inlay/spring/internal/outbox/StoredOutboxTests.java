@@ -1,6 +1,5 @@
 package dev.inlay.spring.internal.outbox;
 
-import dev.inlay.spring.internal.inbox.JdbcInbox;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
@@ -10,6 +9,7 @@ import dev.inlay.internal.format.NewerFormatException;
 import dev.inlay.pubsub.CloudEvent;
 import dev.inlay.pubsub.PublishRequest;
 import dev.inlay.spring.internal.inbox.InboxTable;
+import dev.inlay.spring.internal.inbox.JdbcInbox;
 import dev.inlay.spring.internal.transaction.JdbcDatabase;
 import dev.inlay.spring.internal.transaction.MariaDbServer;
 import dev.inlay.spring.internal.transaction.R2dbcDatabase;

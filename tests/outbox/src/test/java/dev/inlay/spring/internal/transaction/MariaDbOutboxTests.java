@@ -59,8 +59,9 @@ class MariaDbOutboxTests {
             assertThatExceptionOfType(IllegalStateException.class).isThrownBy(() -> orders.fail("2", tokyo));
             orders.place("3", tokyo);
 
-            await().atMost(LIMIT).untilAsserted(() -> assertThat(applications.broker.events())
-                    .containsExactly("1", "3"));
+            await().atMost(LIMIT)
+                    .untilAsserted(
+                            () -> assertThat(applications.broker.events()).containsExactly("1", "3"));
             assertThat(applications.broker.messages.get(0).key()).isEqualTo("東京");
             assertThat(orders.receive("event", "4")).isTrue();
             assertThat(orders.receive("event", "5")).isFalse();

@@ -1,12 +1,12 @@
 package dev.inlay.spring.internal.cluster;
 
-import dev.inlay.internal.boot.ManagedRuntime;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.inlay.InlayRuntime;
 import dev.inlay.component.AppIdentity;
 import dev.inlay.component.ComponentManifest;
 import dev.inlay.component.ComponentStatus;
+import dev.inlay.internal.boot.ManagedRuntime;
 import dev.inlay.internal.component.ClusterDefaults;
 import dev.inlay.spring.InlayProperties;
 import dev.inlay.spring.internal.lifecycle.ComponentsLifecycle;
@@ -196,7 +196,8 @@ class ClusterSettingsTests {
     void anInstanceThatIsNoMemberRunsAloneWithTheSameStores() {
         application(POSTGRES).withPropertyValues("inlay.cluster.member=false").run(context -> {
             assertThat(components(context)).contains("statestore (state.postgresql/v2)");
-            assertThat(ManagedRuntime.of(context.getBean(InlayRuntime.class)).clusterStatus()).isNull();
+            assertThat(ManagedRuntime.of(context.getBean(InlayRuntime.class)).clusterStatus())
+                    .isNull();
         });
     }
 
@@ -216,7 +217,8 @@ class ClusterSettingsTests {
     void anIsolatedApplicationNeedsNoDatabase() {
         application("inlay.cluster.store=postgresql", "inlay.isolated=true").run(context -> {
             assertThat(components(context)).noneMatch(name -> name.contains("postgresql"));
-            assertThat(ManagedRuntime.of(context.getBean(InlayRuntime.class)).clusterStatus()).isNull();
+            assertThat(ManagedRuntime.of(context.getBean(InlayRuntime.class)).clusterStatus())
+                    .isNull();
         });
     }
 

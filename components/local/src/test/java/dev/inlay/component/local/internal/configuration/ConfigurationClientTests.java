@@ -161,10 +161,13 @@ class ConfigurationClientTests {
         assertThat(network.reads).hasValue(reads);
         slow.request(10);
 
-        assertThat(slow.getReceivedOnNext()).hasSize(2).last().satisfies(changed -> assertThat(changed)
-                .hasSize(3_001)
-                .doesNotContainValue(ONE)
-                .containsEntry("deleted", ConfigurationItem.DELETED));
+        assertThat(slow.getReceivedOnNext())
+                .hasSize(2)
+                .last()
+                .satisfies(changed -> assertThat(changed)
+                        .hasSize(3_001)
+                        .doesNotContainValue(ONE)
+                        .containsEntry("deleted", ConfigurationItem.DELETED));
     }
 
     @Test

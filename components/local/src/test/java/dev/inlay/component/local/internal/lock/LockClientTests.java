@@ -90,8 +90,9 @@ class LockClientTests {
     }
 
     private static void assertFails(Mono<?> call, LockError code) {
-        assertThat(failureOf(call)).isInstanceOfSatisfying(InlayException.class, error -> assertThat(error.code())
-                .isEqualTo(code));
+        assertThat(failureOf(call))
+                .isInstanceOfSatisfying(
+                        InlayException.class, error -> assertThat(error.code()).isEqualTo(code));
     }
 
     @Test

@@ -43,7 +43,11 @@ final class OAuth2Middleware implements HttpMiddleware {
     private final BrowserSessions sessions;
 
     OAuth2Middleware(
-            OAuth2Settings settings, PathFilter paths, ProviderClient http, TokenEndpoint tokens, BrowserSessions sessions) {
+            OAuth2Settings settings,
+            PathFilter paths,
+            ProviderClient http,
+            TokenEndpoint tokens,
+            BrowserSessions sessions) {
         this.settings = settings;
         this.paths = paths;
         this.http = http;

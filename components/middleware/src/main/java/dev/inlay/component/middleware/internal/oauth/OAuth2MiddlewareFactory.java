@@ -56,6 +56,7 @@ public final class OAuth2MiddlewareFactory implements ComponentFactory {
                 Objects.requireNonNullElse(metadata.find(REDIRECT_URL), ""),
                 metadata.get(HEADER_NAME),
                 metadata.flag(FORCE_HTTPS));
-        return new OAuth2Middleware(settings, PathFilter.of(metadata), http, tokens, new BrowserSessions(context.time()));
+        return new OAuth2Middleware(
+                settings, PathFilter.of(metadata), http, tokens, new BrowserSessions(context.time()));
     }
 }

@@ -84,14 +84,19 @@ class OAuth2MiddlewareTests {
 
         InvokeResponse back = ask(filtered, "back?code=c1&state=" + login.first("state"), cookie(away));
         assertThat(location(back)).isEqualTo("/orders/a%20b?q=1");
-        assertThat(provider.requests).singleElement().satisfies(asked -> assertThat(asked.form())
-                .isEqualTo("code=c1&grant_type=authorization_code&redirect_uri=http%3A%2F%2Fshop.example.com%2Fback"));
+        assertThat(provider.requests)
+                .singleElement()
+                .satisfies(
+                        asked -> assertThat(asked.form())
+                                .isEqualTo(
+                                        "code=c1&grant_type=authorization_code&redirect_uri=http%3A%2F%2Fshop.example.com%2Fback"));
         assertThat(filtered.forwarded).isEmpty();
 
         assertThat(ask(filtered, "orders", cookie(back)).status()).isEqualTo(200);
-        assertThat(filtered.forwarded).singleElement().satisfies(passed -> assertThat(
-                        passed.headers().all("authorization"))
-                .containsExactly("Bearer t1"));
+        assertThat(filtered.forwarded)
+                .singleElement()
+                .satisfies(passed ->
+                        assertThat(passed.headers().all("authorization")).containsExactly("Bearer t1"));
     }
 
     @Test

@@ -1,5 +1,6 @@
 package dev.inlay.internal.endpoint;
 
+import dev.inlay.internal.job.model.EnvelopeCodec;
 import static dev.inlay.internal.endpoint.ProtobufJson.PRINTER;
 import static dev.inlay.internal.endpoint.ProtobufJson.TYPES;
 
@@ -14,7 +15,6 @@ import dev.inlay.error.InlayException;
 import dev.inlay.error.JobError;
 import dev.inlay.internal.app.FailurePolicyMessages;
 import dev.inlay.internal.app.JobMessages;
-import dev.inlay.internal.job.model.DataTypes;
 import dev.inlay.internal.json.JsonText;
 import dev.inlay.internal.schedule.JobData;
 import dev.inlay.internal.schedule.JobKey;
@@ -127,7 +127,7 @@ final class JobDocuments {
         writeText(json, "dueTime", job.dueTime());
         writeText(json, "ttl", job.ttl());
         writeText(json, "nextTime", nextTime == null ? null : nextTime.toString());
-        JobData data = DataTypes.withoutContext(job.data());
+        JobData data = EnvelopeCodec.withoutEnvelope(job.data());
         if (data.isPresent()) {
             json.writeFieldName("data");
             writeData(json, data);

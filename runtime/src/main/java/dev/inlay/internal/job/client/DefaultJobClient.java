@@ -1,12 +1,14 @@
 package dev.inlay.internal.job.client;
 
+import dev.inlay.internal.schedule.JobSpec;
+import dev.inlay.internal.job.model.EnvelopeCodec;
+import dev.inlay.internal.job.model.TaskEnvelope;
 import dev.inlay.codec.JsonCodec;
 import dev.inlay.codec.TypeRef;
 import dev.inlay.codec.TypedValue;
 import dev.inlay.error.JobError;
 import dev.inlay.internal.app.JobMessages;
 import dev.inlay.internal.contract.Contracts;
-import dev.inlay.internal.job.model.DataTypes;
 import dev.inlay.internal.job.model.ReservedJobs;
 import dev.inlay.internal.job.model.TaskNames;
 import dev.inlay.internal.job.run.JobDefinition;
@@ -67,13 +69,13 @@ record DefaultJobClient(
         return Mono.deferContextual(caller -> scheduleIfAbsent(name, () -> job(name, options, data, dataType(caller))));
     }
 
-    Mono<Boolean> scheduleIfAbsent(String name, Supplier<dev.inlay.internal.schedule.JobSpec> job) {
+    Mono<Boolean> scheduleIfAbsent(String name, Supplier<JobSpec> job) {
         return schedule(name, job, false)
                 .thenReturn(true)
                 .onErrorResume(JobException::isDuplicate, present -> Mono.just(false));
     }
 
-    Mono<Void> schedule(String name, Supplier<dev.inlay.internal.schedule.JobSpec> job, boolean overwrite) {
+    Mono<Void> schedule(String name, Supplier<JobSpec> job, boolean overwrite) {
         return Mono.defer(() -> jobs.schedule(job.get(), overwrite))
                 .onErrorMap(error -> explain("schedule", name, error));
     }
@@ -85,7 +87,7 @@ record DefaultJobClient(
 
     @Override
     public <T> Mono<TaskReceipt> submit(Class<T> type, TaskCall<T> call, TaskOptions options) {
-        return handlers.tasks().recording(type, caller -> store(task(type, call, options, dataType(caller), caller)));
+        return handlers.tasks().recording(type, caller -> store(task(type, call, options, envelope(caller), caller)));
     }
 
     @Override
@@ -111,25 +113,25 @@ record DefaultJobClient(
             Function<E, TaskOptions> options,
             ContextView caller) {
         handlers.tasks().checkCall(type, call.getClass());
-        String dataType = dataType(caller);
+        TaskEnvelope envelope = envelope(caller);
         Iterator<E> rest = items.iterator();
         return new TaskChunks(rest::hasNext, () -> {
             E item = rest.next();
-            return task(type, bean -> call.call(bean, item), options.apply(item), dataType, caller);
+            return task(type, bean -> call.call(bean, item), options.apply(item), envelope, caller);
         });
     }
 
-    <T> dev.inlay.internal.schedule.JobSpec task(
-            Class<T> type, TaskCall<T> call, TaskOptions options, String dataType, ContextView caller) {
+    <T> JobSpec task(
+            Class<T> type, TaskCall<T> call, TaskOptions options, TaskEnvelope ofCaller, ContextView caller) {
         TaskRecorder.Recorded recorded = handlers.tasks().record(type, call);
         JobDefinition method = recorded.method();
         String name = TaskLabels.nameOf(method.name(), options);
-        String withKeys = new TaskKeys(caller).addTo(dataType, method, name, options);
-        dev.inlay.internal.schedule.JobSpec task = jobOf(
+        TaskEnvelope withKeys = new TaskKeys(caller).addTo(ofCaller, method, name, options);
+        JobSpec task = jobOf(
                 name,
                 options.schedule().withFailurePolicy(method.policy().fallback()),
                 new JobData(
-                        handlers.tasks().stamp(method, TaskLabels.addTo(withKeys, name, options, handlers)),
+                        EnvelopeCodec.encode(TaskLabels.addTo(withKeys, name, options, handlers).withStamp(handlers.tasks().stampOf(method))),
                         recorded.arguments()));
         TaskListener listener = handlers.tasks().listener();
         if (listener != null) {
@@ -138,7 +140,7 @@ record DefaultJobClient(
         return task;
     }
 
-    Mono<TaskReceipt> store(dev.inlay.internal.schedule.JobSpec task) {
+    Mono<TaskReceipt> store(JobSpec task) {
         String name = task.key().name();
         Mono<TaskReceipt> write = Mono.defer(() -> writer().store(task))
                 .map(outcome -> new TaskReceipt(name, outcome, false))
@@ -155,15 +157,19 @@ record DefaultJobClient(
     }
 
     String dataType(ContextView caller) {
-        return DataTypes.withContext(handlers.captureContext(caller));
+        return EnvelopeCodec.encode(envelope(caller));
     }
 
-    dev.inlay.internal.schedule.JobSpec job(String name, JobOptions options, @Nullable Object data, String dataType) {
+    TaskEnvelope envelope(ContextView caller) {
+        return TaskEnvelope.ofContext(handlers.captureContext(caller));
+    }
+
+    JobSpec job(String name, JobOptions options, @Nullable Object data, String dataType) {
         return jobOf(name, options, new JobData(dataType, data == null ? new byte[0] : TypedValue.encode(data, json)));
     }
 
-    private static dev.inlay.internal.schedule.JobSpec jobOf(String name, JobOptions options, JobData data) {
-        return new dev.inlay.internal.schedule.JobSpec(
+    private static JobSpec jobOf(String name, JobOptions options, JobData data) {
+        return new JobSpec(
                 new JobKey(JobTarget.APPLICATION, name),
                 options.schedule(),
                 options.dueTime(),
@@ -183,7 +189,7 @@ record DefaultJobClient(
                 .map(this::scheduled);
     }
 
-    private ScheduledJob scheduled(dev.inlay.internal.schedule.JobSpec job) {
+    private ScheduledJob scheduled(JobSpec job) {
         JobOptions options =
                 new JobOptions(job.schedule(), job.dueTime(), job.ttl(), job.repeats(), job.failurePolicy());
         return new ScheduledJob(job.key().name(), options, JobMessages.body(job.data()), json);

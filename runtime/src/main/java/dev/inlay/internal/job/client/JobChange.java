@@ -1,8 +1,8 @@
 package dev.inlay.internal.job.client;
 
+import dev.inlay.internal.job.model.EnvelopeCodec;
 import dev.inlay.codec.JsonCodec;
 import dev.inlay.internal.format.NewerFormatException;
-import dev.inlay.internal.job.model.TaskData;
 import dev.inlay.internal.job.model.TaskNames;
 import dev.inlay.internal.schedule.JobData;
 import dev.inlay.internal.schedule.JobKey;
@@ -55,7 +55,7 @@ record JobChange(
         ENQUEUE;
 
         static Operation ofTask(JobSpec task) {
-            return TaskData.hasOptions(task.data().type()) ? ENQUEUE : SCHEDULE_IF_ABSENT;
+            return EnvelopeCodec.decodeBeginning(task.data().type()).hasOptions() ? ENQUEUE : SCHEDULE_IF_ABSENT;
         }
     }
 

@@ -1,5 +1,6 @@
 package dev.inlay.internal.job.client;
 
+import dev.inlay.internal.job.model.EnvelopeCodec;
 import dev.inlay.internal.app.AppChannel;
 import dev.inlay.internal.app.JobCallbacks;
 import dev.inlay.internal.app.RouteHeader;
@@ -7,7 +8,6 @@ import dev.inlay.internal.app.Unreachable;
 import dev.inlay.internal.block.BlockContext;
 import dev.inlay.internal.call.RunAbortedException;
 import dev.inlay.internal.deadletter.KeptEvents;
-import dev.inlay.internal.job.model.DataTypes;
 import dev.inlay.internal.job.model.TaskNames;
 import dev.inlay.internal.job.model.TriggerAttempt;
 import dev.inlay.internal.job.run.ActiveRun;
@@ -170,7 +170,7 @@ record JobDelivery(BlockContext context, JobRegistry handlers, DeclaredJobs decl
         }
         AppChannel routed =
                 application.reportsRoutes() ? request -> invokeRoute(application, request, job) : application;
-        DueJob plain = new DueJob(job.key(), DataTypes.withoutContext(job.data()), job.isRetry());
+        DueJob plain = new DueJob(job.key(), EnvelopeCodec.withoutEnvelope(job.data()), job.isRetry());
         return JobCallbacks.deliver(routed, context.app().appId(), plain, trace)
                 .onErrorMap(Unreachable::ofTrigger)
                 .flatMap(status ->

@@ -1,6 +1,6 @@
 package dev.inlay.internal.job.client;
 
-import dev.inlay.internal.job.model.TaskData;
+import dev.inlay.internal.job.model.TaskEnvelope;
 import dev.inlay.internal.job.model.TaskNames;
 import dev.inlay.internal.job.run.JobDefinition;
 import dev.inlay.internal.job.run.OwnKeys;
@@ -8,21 +8,19 @@ import dev.inlay.job.OnDuplicate;
 import dev.inlay.job.TaskOptions;
 import reactor.util.context.ContextView;
 
-/** Checks the keys of a new task against its method, and adds them to the type of its data. */
+/** Checks the keys of a new task against its method, and adds them to its envelope. */
 record TaskKeys(ContextView caller) {
 
     /** @throws IllegalArgumentException if a key is missing */
-    String addTo(String dataType, JobDefinition method, String task, TaskOptions options) {
+    TaskEnvelope addTo(TaskEnvelope envelope, JobDefinition method, String task, TaskOptions options) {
         String concurrencyKey = options.concurrencyKey();
         if (concurrencyKey == null && method.policy().concurrencyPerKey() > 0) {
             throw new IllegalArgumentException("the method '" + method.name()
                     + "' has concurrencyPerKey, but its task has no concurrency key"
                     + " (cure: pass options such as TaskOptions.now().withConcurrencyKey(customerId))");
         }
-        String type = TaskData.withOnDuplicate(dataType, choice(method, task, options));
-        return concurrencyKey == null
-                ? type
-                : TaskData.withConcurrencyKey(type, TaskNames.concurrencyKey(concurrencyKey));
+        return envelope.withOptions(
+                concurrencyKey == null ? null : TaskNames.concurrencyKey(concurrencyKey), choice(method, task, options));
     }
 
     private OnDuplicate choice(JobDefinition method, String task, TaskOptions options) {

@@ -1,7 +1,6 @@
 package dev.inlay.internal.job.client;
 
-import dev.inlay.internal.job.control.TaskText;
-import dev.inlay.internal.job.model.DataTypes;
+import dev.inlay.internal.job.model.TaskEnvelope;
 import dev.inlay.internal.job.model.TaskNames;
 import dev.inlay.internal.job.run.JobRegistry;
 import dev.inlay.internal.support.StoredLabels;
@@ -19,17 +18,11 @@ final class TaskLabels {
                 : TaskNames.of(method, options.key());
     }
 
-    /** Returns the type of the task's data with its label, and with its key if the name has only a hash of the key. */
-    static String addTo(String dataType, String name, TaskOptions options, JobRegistry registry) {
+    /** Adds the label of a task, and its key if the name has only a hash of the key. */
+    static TaskEnvelope addTo(TaskEnvelope envelope, String name, TaskOptions options, JobRegistry registry) {
         String key = options.key();
-        String label = options.label();
-        String type = key == null || TaskNames.keyOf(name) != null
-                ? dataType
-                : DataTypes.withEntry(dataType, TaskText.KEY, StoredLabels.of(key));
-        if (label != null) {
-            type = DataTypes.withEntry(type, TaskText.LABEL, label);
-            registry.tasks().indexLabel(name, type);
-        }
-        return type;
+        registry.tasks().indexLabel(name, options.label());
+        return envelope.withTexts(
+                options.label(), key == null || TaskNames.keyOf(name) != null ? null : StoredLabels.of(key));
     }
 }

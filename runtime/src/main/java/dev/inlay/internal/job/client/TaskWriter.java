@@ -1,9 +1,9 @@
 package dev.inlay.internal.job.client;
 
+import dev.inlay.internal.job.model.EnvelopeCodec;
 import dev.inlay.error.JobError;
 import dev.inlay.internal.job.control.ControlCall;
 import dev.inlay.internal.job.model.DuplicateRule;
-import dev.inlay.internal.job.model.TaskData;
 import dev.inlay.internal.job.run.JobRegistry;
 import dev.inlay.internal.job.run.SchedulerSupport;
 import dev.inlay.internal.job.run.TaskListener;
@@ -39,7 +39,7 @@ record TaskWriter(RawJobClient jobs, JobScheduler scheduler, JobRegistry registr
     }
 
     private Mono<Outcome> write(JobSpec task) {
-        OnDuplicate choice = TaskData.onDuplicateOf(task.data().type());
+        OnDuplicate choice = EnvelopeCodec.decodeBeginning(task.data().type()).onDuplicate();
         if (choice == OnDuplicate.DROP) {
             return insert(task).defaultIfEmpty(Outcome.DROPPED);
         }
@@ -63,7 +63,7 @@ record TaskWriter(RawJobClient jobs, JobScheduler scheduler, JobRegistry registr
 
     /** What {@link #store} would do now. */
     Mono<Outcome> predict(JobSpec task) {
-        OnDuplicate choice = TaskData.onDuplicateOf(task.data().type());
+        OnDuplicate choice = EnvelopeCodec.decodeBeginning(task.data().type()).onDuplicate();
         Mono<Outcome> duplicate = choice == OnDuplicate.DROP
                 ? explained(scheduler.get(task.key())).map(stored -> Outcome.DROPPED)
                 : forDuplicate(task, choice);

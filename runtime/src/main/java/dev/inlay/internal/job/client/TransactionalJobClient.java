@@ -112,7 +112,7 @@ record TransactionalJobClient(
     @Override
     public <T> Mono<String> enqueue(Class<T> type, TaskCall<T> call, TaskOptions options) {
         return immediate.handlers().tasks().recording(type, caller -> {
-            JobSpec task = immediate.task(type, call, options, immediate.dataType(caller), caller);
+            JobSpec task = immediate.task(type, call, options, immediate.envelope(caller), caller);
             return inTransaction(
                             sink -> add(sink, List.of(task)),
                             () -> immediate.store(task).then())
@@ -123,7 +123,7 @@ record TransactionalJobClient(
     @Override
     public <T> Mono<TaskReceipt> submit(Class<T> type, TaskCall<T> call, TaskOptions options) {
         return immediate.handlers().tasks().recording(type, caller -> {
-            JobSpec task = immediate.task(type, call, options, immediate.dataType(caller), caller);
+            JobSpec task = immediate.task(type, call, options, immediate.envelope(caller), caller);
             return inTransaction(sink -> submit(sink, task), () -> immediate.store(task));
         });
     }

@@ -1,6 +1,6 @@
 package dev.inlay.internal.job.control;
 
-import dev.inlay.internal.job.model.TaskData;
+import dev.inlay.internal.job.model.EnvelopeCodec;
 import dev.inlay.internal.job.store.JobStore;
 import dev.inlay.internal.schedule.JobData;
 import dev.inlay.internal.text.Sha256;
@@ -63,7 +63,7 @@ public enum Follower {
     }
 
     private static Follower of(JobData other, Query run) {
-        if (TaskData.onDuplicateOf(other.type()) == OnDuplicate.DROP) {
+        if (EnvelopeCodec.decodeBeginning(other.type()).onDuplicate() == OnDuplicate.DROP) {
             return WITHDRAWN;
         }
         return hash(other.value()).equals(run.arguments()) ? SAME_ARGUMENTS : OTHER_ARGUMENTS;

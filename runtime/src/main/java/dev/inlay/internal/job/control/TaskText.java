@@ -1,11 +1,12 @@
 package dev.inlay.internal.job.control;
 
+import dev.inlay.internal.job.model.EnvelopeCodec;
+import dev.inlay.internal.job.model.TaskEnvelope;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import dev.inlay.internal.app.JobMessages;
 import dev.inlay.internal.encryption.Ciphertext;
 import dev.inlay.internal.encryption.Keyring;
 import dev.inlay.internal.job.model.TaskNames;
-import dev.inlay.internal.job.model.TypeEntries;
 import dev.inlay.internal.job.store.ListedData;
 import dev.inlay.internal.json.JsonText;
 import dev.inlay.internal.schedule.JobData;
@@ -14,7 +15,7 @@ import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What people know a task by. The label, and a key that the name has only as a hash, are entries in the type of the task's data.
+ * What people know a task by. The label, and a key that the name has only as a hash, are in its {@link TaskEnvelope}.
  *
  * @param arguments JSON
  */
@@ -24,8 +25,6 @@ public record TaskText(
         @Nullable String label,
         @Nullable String arguments) {
 
-    public static final String LABEL = "inlay.label";
-    public static final String KEY = "inlay.key";
 
     public static final TaskText NONE = new TaskText(null, null, null);
 
@@ -63,8 +62,8 @@ public record TaskText(
     }
 
     private static TaskText of(String job, String dataType, @Nullable String arguments) {
-        String key = TypeEntries.find(dataType, KEY);
-        return new TaskText(key == null ? TaskNames.keyOf(job) : key, TypeEntries.find(dataType, LABEL), arguments);
+        TaskEnvelope envelope = EnvelopeCodec.decodeBeginning(dataType);
+        return new TaskText(envelope.key() == null ? TaskNames.keyOf(job) : envelope.key(), envelope.label(), arguments);
     }
 
     public TaskText mapArguments(UnaryOperator<String> change) {

@@ -1,8 +1,10 @@
 package dev.inlay.internal.job.run;
 
+import dev.inlay.internal.job.model.EnvelopeCodec;
+import dev.inlay.internal.job.model.TaskEnvelope;
+import dev.inlay.job.OnDuplicate;
+import java.util.stream.Stream;
 import dev.inlay.internal.job.control.TaskText;
-import dev.inlay.internal.job.model.DataTypes;
-import dev.inlay.internal.job.model.TaskData;
 import dev.inlay.internal.job.model.TaskNames;
 import dev.inlay.internal.json.JsonText;
 import dev.inlay.internal.schedule.JobData;
@@ -83,29 +85,23 @@ public record FailureMethod(JobDefinition method, int arguments, Function<TaskFa
 
     /** Has the context and the concurrency key of the failed task, and is found by its key and its label. Its name is the same if the last attempt is repeated. */
     private JobSpec task(JobRegistry registry, ActiveRun run, byte[] data, Throwable failure) {
-        String failed = run.job().data().type();
-        String type = TaskData.withConcurrencyKey(
-                DataTypes.withContext(DataTypes.contextOf(failed)), TaskData.concurrencyKeyOf(failed));
+        String type = run.job().data().type();
+        TaskEnvelope failed = EnvelopeCodec.decode(type);
         String name = TaskNames.of(method.name(), run.workId() + ":" + run.dueTime());
-        TaskText text = TaskText.withoutArguments(run.name(), failed);
-        type = foundBy(TaskText.KEY, text.key(), name, type, registry);
-        type = foundBy(TaskText.LABEL, text.label(), name, type, registry);
+        TaskText text = TaskText.withoutArguments(run.name(), type);
+        Stream.concat(Stream.ofNullable(text.key()), Stream.ofNullable(text.label())).forEach(each -> registry.tasks().index(name, each));
+        TaskEnvelope envelope = TaskEnvelope.ofContext(failed.context())
+                .withOptions(failed.concurrencyKey(), OnDuplicate.DROP)
+                .withTexts(text.label(), text.key())
+                .withStamp(registry.tasks().stampOf(method));
         return new JobSpec(
                 new JobKey(JobTarget.APPLICATION, name),
                 null,
                 "0s",
                 null,
                 null,
-                new JobData(registry.tasks().stamp(method, type), argumentsFor(run, data, failure)),
+                new JobData(EnvelopeCodec.encode(envelope), argumentsFor(run, data, failure)),
                 method.policy().fallback());
-    }
-
-    private static String foundBy(String entry, @Nullable String text, String task, String type, JobRegistry registry) {
-        if (text == null) {
-            return type;
-        }
-        registry.tasks().index(task, text);
-        return DataTypes.withEntry(type, entry, text);
     }
 
     private byte[] argumentsFor(ActiveRun run, byte[] data, Throwable failure) {

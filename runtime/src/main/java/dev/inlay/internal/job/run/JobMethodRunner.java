@@ -1,5 +1,6 @@
 package dev.inlay.internal.job.run;
 
+import dev.inlay.internal.job.model.EnvelopeCodec;
 import dev.inlay.internal.call.Invocation;
 import dev.inlay.internal.call.MethodInvoker;
 import dev.inlay.internal.concurrent.Limiter;
@@ -7,7 +8,6 @@ import dev.inlay.internal.concurrent.QueueLimit;
 import dev.inlay.internal.contract.ContractReader;
 import dev.inlay.internal.job.control.ControlCall;
 import dev.inlay.internal.job.control.TriggerRef;
-import dev.inlay.internal.job.model.DataTypes;
 import dev.inlay.internal.job.model.MethodOffer;
 import dev.inlay.internal.schedule.OutcomeException;
 import dev.inlay.internal.schedule.TriggerOutcome;
@@ -171,7 +171,7 @@ public final class JobMethodRunner {
         Invocation invocation = new Invocation(
                 run.workId(),
                 mayBeRepeat,
-                DataTypes.contextOf(run.job().data().type()),
+                EnvelopeCodec.decode(run.job().data().type()).context(),
                 definition.policy().timeout(),
                 run::attach,
                 run::enter);

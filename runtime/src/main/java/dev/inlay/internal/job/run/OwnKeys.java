@@ -1,7 +1,7 @@
 package dev.inlay.internal.job.run;
 
+import dev.inlay.internal.job.model.EnvelopeCodec;
 import dev.inlay.internal.call.RunAbortedException;
-import dev.inlay.internal.job.model.TaskData;
 import dev.inlay.internal.job.model.TaskNames;
 import dev.inlay.internal.schedule.JobSpec;
 import dev.inlay.job.OnDuplicate;
@@ -46,7 +46,7 @@ public final class OwnKeys {
 
     /** Returns whether the write is left to the end of the caller's run; see {@link PendingSuccessor}. Only on the thread of that caller. */
     public static boolean holdBack(JobSpec task, ContextView caller, Mono<?> write) {
-        OnDuplicate choice = TaskData.onDuplicateOf(task.data().type());
+        OnDuplicate choice = EnvelopeCodec.decodeBeginning(task.data().type()).onDuplicate();
         ActiveRun run = choice == OnDuplicate.DROP ? null : runOf(task.key().name(), caller);
         // A transaction that completes the task must not commit before the successor is stored.
         return run != null

@@ -1,8 +1,8 @@
 package dev.inlay.internal.job.run;
 
+import dev.inlay.internal.job.model.EnvelopeCodec;
 import dev.inlay.internal.job.control.ControlCall;
 import dev.inlay.internal.job.control.JobInventory;
-import dev.inlay.internal.job.model.TaskData;
 import dev.inlay.internal.schedule.JobScheduler;
 import dev.inlay.internal.schedule.JobSpec;
 import dev.inlay.scheduler.JobSchedulerException;
@@ -30,7 +30,7 @@ public final class SchedulerSupport {
     /** Whether the task needs a {@link #check}. A scheduler in this process needs none. */
     public boolean isInDoubtFor(JobSpec task) {
         if (isConfirmed
-                || !(TaskData.hasOptions(task.data().type())
+                || !(EnvelopeCodec.decodeBeginning(task.data().type()).hasOptions()
                         || registry.hasFailureMethod(task.key().name()))) {
             return false;
         }

@@ -1,10 +1,10 @@
 package dev.inlay.internal.job.run;
 
+import dev.inlay.internal.job.model.EnvelopeCodec;
 import dev.inlay.codec.CodecException;
 import dev.inlay.internal.app.JobMessages;
 import dev.inlay.internal.contract.ContractReader;
 import dev.inlay.internal.contract.NotUnderstoodException;
-import dev.inlay.internal.job.model.DataTypes;
 import dev.inlay.internal.json.JsonText;
 import dev.inlay.internal.schedule.JobData;
 import dev.inlay.internal.schedule.UndeliveredException;
@@ -23,7 +23,7 @@ record StoredArguments(@Nullable ContractReader reader, boolean isCall) {
     /** Emits the data as this version of the method would have stored them. Declines the trigger if the method would misread them. */
     Mono<byte[]> read(JobData data) {
         byte[] body = JobMessages.body(data);
-        String stamp = DataTypes.stampOf(data.type());
+        String stamp = EnvelopeCodec.decodeBeginning(data.type()).stamp();
         if (reader == null || body.length == 0 || reader.stamp().equals(stamp)) {
             return Mono.just(body);
         }
@@ -44,7 +44,7 @@ record StoredArguments(@Nullable ContractReader reader, boolean isCall) {
     }
 
     /** The type of the data of a new task. */
-    String stamp(String dataType) {
-        return reader == null || !isCall ? dataType : DataTypes.withStamp(dataType, reader.stamp());
+    @Nullable String stamp() {
+        return reader == null || !isCall ? null : reader.stamp();
     }
 }

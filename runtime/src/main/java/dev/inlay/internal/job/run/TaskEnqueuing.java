@@ -1,7 +1,6 @@
 package dev.inlay.internal.job.run;
 
 import dev.inlay.internal.job.control.TaskText;
-import dev.inlay.internal.job.model.DataTypes;
 import dev.inlay.internal.job.model.TaskNames;
 import dev.inlay.job.TaskCall;
 import dev.inlay.time.TimeSource;
@@ -81,13 +80,12 @@ public final class TaskEnqueuing {
     }
 
     /** Adds to the type of a task's data which version of its method has recorded the call. */
-    public String stamp(JobDefinition method, String dataType) {
+    public @Nullable String stampOf(JobDefinition method) {
         JobMethodRunner runner = registry.runnerOf(method.name());
         if (runner != null) {
-            return runner.arguments().stamp(dataType);
+            return runner.arguments().stamp();
         }
-        String stamp = stampsWithoutBean.get(method.name());
-        return stamp == null ? dataType : DataTypes.withStamp(dataType, stamp);
+        return stampsWithoutBean.get(method.name());
     }
 
     /** For a method that this instance enqueues without having its bean. */
@@ -96,10 +94,8 @@ public final class TaskEnqueuing {
     }
 
     /** Has no effect unless the job is a task with both a key and a label. */
-    public void indexLabel(String job, String dataType) {
-        String label =
-                TaskNames.hasKey(job) ? TaskText.withoutArguments(job, dataType).label() : null;
-        if (label != null) {
+    public void indexLabel(String job, @Nullable String label) {
+        if (label != null && TaskNames.hasKey(job)) {
             index(job, label);
         }
     }

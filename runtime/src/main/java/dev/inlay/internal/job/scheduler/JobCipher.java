@@ -1,11 +1,14 @@
 package dev.inlay.internal.job.scheduler;
 
+import dev.inlay.internal.job.model.EnvelopeCodec;
+import dev.inlay.internal.job.model.TaskEnvelope;
+import dev.inlay.internal.job.model.SchedulerDocuments;
+import java.util.LinkedHashMap;
 import dev.inlay.codec.JsonCodec;
 import dev.inlay.internal.encryption.Ciphertext;
 import dev.inlay.internal.encryption.Keyring;
 import dev.inlay.internal.job.control.RunReport;
 import dev.inlay.internal.job.control.TaskText;
-import dev.inlay.internal.job.model.DataTypes;
 import dev.inlay.internal.job.model.ReservedJobs;
 import dev.inlay.internal.job.model.TaskNames;
 import dev.inlay.internal.job.store.FailureReport;
@@ -47,7 +50,7 @@ record JobCipher(Keyring keys) {
         // The scheduler compares the arguments of a task with those of its duplicate.
         byte[] encrypted = TaskNames.hasKey(name) ? keys.encryptRepeatably(name, value) : keys.encrypt(value);
         return withData(
-                job, new JobData(DataTypes.withEncryptedContext(job.data().type(), keys), encrypted));
+                job, new JobData(withEncryptedContext(job.data().type()), encrypted));
     }
 
     JobSpec decrypt(JobSpec job) {
@@ -55,7 +58,7 @@ record JobCipher(Keyring keys) {
     }
 
     JobData decrypt(JobData data) {
-        return new JobData(DataTypes.withPlainContext(data.type(), keys), keys.decrypt(data.value()));
+        return new JobData(withPlainContext(data.type()), keys.decrypt(data.value()));
     }
 
     private static JobSpec withData(JobSpec job, JobData data) {
@@ -139,5 +142,25 @@ record JobCipher(Keyring keys) {
         String plain = texts.replaceAll(text -> Matcher.quoteReplacement(
                 new String(json.encode(keys.decryptIfPossible(text.group(1))), StandardCharsets.UTF_8)));
         return Objects.requireNonNull(json.decode(plain.getBytes(StandardCharsets.UTF_8), type));
+    }
+
+    /** The rest of the envelope stays plain, because the scheduler reads it. */
+    private String withEncryptedContext(String type) {
+        TaskEnvelope envelope = keys.encrypts() ? EnvelopeCodec.decode(type) : TaskEnvelope.NONE;
+        return envelope.context().isEmpty()
+                ? type
+                : EnvelopeCodec.encode(envelope.withContext(Map.of(), keys.encrypt(SchedulerDocuments.encode(envelope.context()))));
+    }
+
+    private String withPlainContext(String type) {
+        TaskEnvelope envelope = EnvelopeCodec.decodeBeginning(type);
+        String encrypted = envelope.encryptedContext();
+        if (encrypted == null) {
+            return type;
+        }
+        Map<String, String> context = new LinkedHashMap<>();
+        Map<?, ?> entries = SchedulerDocuments.decode("context", keys.decrypt(encrypted), Map.class);
+        entries.forEach((name, value) -> context.put(String.valueOf(name), String.valueOf(value)));
+        return EnvelopeCodec.encode(envelope.withContext(context, null));
     }
 }

@@ -1,11 +1,11 @@
 package dev.inlay.internal.job.scheduler;
 
+import dev.inlay.internal.job.model.EnvelopeCodec;
 import com.google.protobuf.Any;
 import dev.inlay.component.AppIdentity;
 import dev.inlay.internal.app.JobMessages;
 import dev.inlay.internal.job.model.DocumentStore;
 import dev.inlay.internal.job.model.JobKeys;
-import dev.inlay.internal.job.model.TaskData;
 import dev.inlay.internal.job.model.Trigger;
 import dev.inlay.internal.job.store.FailedJobs;
 import dev.inlay.internal.job.store.JobExport.Entry;
@@ -66,7 +66,7 @@ public record JobImport(JobStore store, AppIdentity app) {
                         .setName(entry.job().key().name())
                         .setMetadata(JobKeys.withConcurrencyKey(
                                 metadata(entry),
-                                TaskData.concurrencyKeyOf(job.getData().getTypeUrl())))
+                                EnvelopeCodec.decodeBeginning(job.getData().getTypeUrl()).concurrencyKey()))
                         .setJob(job.toBuilder().clearData())
                         .build(),
                 job.getData().getSerializedSize());

@@ -1,10 +1,10 @@
 package dev.inlay.internal.job.trigger;
 
+import dev.inlay.internal.job.model.EnvelopeCodec;
 import dev.inlay.internal.app.FailurePolicyMessages;
 import dev.inlay.internal.app.JobMessages;
 import dev.inlay.internal.job.model.JobKeys;
 import dev.inlay.internal.job.model.JobTimes;
-import dev.inlay.internal.job.model.TaskData;
 import dev.inlay.internal.job.model.Trigger;
 import dev.inlay.internal.job.store.JobStore;
 import dev.inlay.internal.schedule.JobKey;
@@ -71,7 +71,7 @@ public record JobCreation(JobStore store, TriggerLoop triggers, JobTimes times, 
                 .setName(request.getName())
                 .setMetadata(JobKeys.withConcurrencyKey(
                         request.getMetadata(),
-                        TaskData.concurrencyKeyOf(job.getData().getTypeUrl())))
+                        EnvelopeCodec.decodeBeginning(job.getData().getTypeUrl()).concurrencyKey()))
                 .setJob(withoutData)
                 .build();
         if (definition.getSerializedSize() > MAX_DEFINITION) {

@@ -1,10 +1,10 @@
 package dev.inlay.internal.job.store.local;
 
+import dev.inlay.internal.job.model.EnvelopeCodec;
 import com.google.protobuf.Any;
 import dev.inlay.component.AppIdentity;
 import dev.inlay.internal.app.JobMessages;
 import dev.inlay.internal.job.model.JobKeys;
-import dev.inlay.internal.job.model.TaskData;
 import dev.inlay.internal.job.model.Trigger;
 import dev.inlay.internal.job.store.JobStore;
 import dev.inlay.internal.schedule.JobSpec;
@@ -40,7 +40,7 @@ record LocalJobMessages(AppIdentity app) {
         int dataBytes = named.getJob().getData().getSerializedSize();
         named.getJobBuilder().clearData();
         named.setMetadata(JobKeys.withConcurrencyKey(
-                named.getMetadata(), TaskData.concurrencyKeyOf(job.data().type())));
+                named.getMetadata(), EnvelopeCodec.decodeBeginning(job.data().type()).concurrencyKey()));
         String target = job.key().target() instanceof JobTarget.Actor actor
                 ? JobKeys.actorTarget(app.namespaceOrDefault(), actor.type())
                 : JobKeys.appTarget(app.namespaceOrDefault(), app.appId());

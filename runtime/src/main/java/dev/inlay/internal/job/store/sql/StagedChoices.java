@@ -1,9 +1,9 @@
 package dev.inlay.internal.job.store.sql;
 
+import dev.inlay.internal.job.model.EnvelopeCodec;
 import com.google.protobuf.Any;
 import dev.inlay.internal.job.model.DuplicateRule;
 import dev.inlay.internal.job.model.Micros;
-import dev.inlay.internal.job.model.TaskData;
 import dev.inlay.internal.job.model.Trigger;
 import dev.inlay.internal.job.store.QueueNames;
 import dev.inlay.internal.job.store.QueuedJob;
@@ -140,7 +140,7 @@ final class StagedChoices {
 
     private static OnDuplicate choiceOfRow(Row row) {
         Any data = JobRows.data(row);
-        return data == null ? OnDuplicate.DROP : TaskData.onDuplicateOf(data.getTypeUrl());
+        return data == null ? OnDuplicate.DROP : EnvelopeCodec.decodeBeginning(data.getTypeUrl()).onDuplicate();
     }
 
     /** The statement is always the same, so that it is only compiled once. */

@@ -1,9 +1,9 @@
 package dev.inlay.internal.job.store.sql;
 
+import dev.inlay.internal.job.model.EnvelopeCodec;
 import com.google.protobuf.Any;
 import dev.inlay.internal.job.model.JobKeys;
 import dev.inlay.internal.job.model.Micros;
-import dev.inlay.internal.job.model.TaskData;
 import dev.inlay.internal.job.model.TaskNames;
 import dev.inlay.internal.job.model.TaskTable;
 import dev.inlay.internal.job.model.Trigger;
@@ -32,7 +32,7 @@ public final class TaskInserts {
     public record NewTask(Trigger first, Any data) {
 
         private OnDuplicate choice() {
-            return TaskData.onDuplicateOf(data.getTypeUrl());
+            return EnvelopeCodec.decodeBeginning(data.getTypeUrl()).onDuplicate();
         }
 
         private Destination destination() {

@@ -1,5 +1,6 @@
 package dev.inlay.internal.job.trigger;
 
+import dev.inlay.internal.job.model.EnvelopeCodec;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -8,7 +9,6 @@ import dev.inlay.internal.format.NewerFormatException;
 import dev.inlay.internal.job.model.JobKeys;
 import dev.inlay.internal.job.model.MethodOffer;
 import dev.inlay.internal.job.model.SchedulerDocuments;
-import dev.inlay.internal.job.model.TaskData;
 import dev.inlay.internal.job.model.TaskNames;
 import dev.inlay.internal.job.store.QueueNames;
 import dev.inlay.job.OnDuplicate;
@@ -30,8 +30,8 @@ class StoredTaskOptionsTests {
     void aTaskKeepsItsOptionsAndItsQueue() throws IOException {
         String key = TaskNames.concurrencyKey("Café #1");
 
-        assertThat(TaskData.onDuplicateOf(entry("type"))).isEqualTo(OnDuplicate.RUN_AGAIN);
-        assertThat(TaskData.concurrencyKeyOf(entry("type"))).isEqualTo(key);
+        assertThat(EnvelopeCodec.decodeBeginning(entry("type")).onDuplicate()).isEqualTo(OnDuplicate.RUN_AGAIN);
+        assertThat(EnvelopeCodec.decodeBeginning(entry("type")).concurrencyKey()).isEqualTo(key);
         assertThat(QueueNames.parked(JobKeys.keyTarget(METHOD, key))).isEqualTo(entry("queue"));
     }
 

@@ -1,5 +1,6 @@
 package dev.inlay.spring.internal.call;
 
+import org.springframework.aop.aspectj.AspectJAroundAdvice;
 import dev.inlay.internal.call.SupervisedRun;
 import java.lang.reflect.AccessibleObject;
 import java.lang.reflect.AnnotatedElement;
@@ -94,8 +95,7 @@ public record JobTransaction(MethodInvocation call) implements MethodInvocation 
         if (!(advice instanceof MethodInterceptor)) {
             return null;
         }
-        // By name, because AspectJ is optional.
-        boolean isAspect = advice.getClass().getSimpleName().equals("AspectJAroundAdvice");
+        boolean isAspect = advice instanceof AspectJAroundAdvice;
         Method code = isAspect
                 ? ((AbstractAspectJAdvice) advice).getAspectJAdviceMethod()
                 : ClassUtils.getMethod(advice.getClass(), "invoke", MethodInvocation.class);

@@ -1,5 +1,7 @@
 package dev.inlay.spring.internal.call;
 
+import org.springframework.transaction.interceptor.TransactionInterceptor;
+import org.springframework.util.ClassUtils;
 import dev.inlay.internal.call.MethodAdvice;
 import dev.inlay.internal.call.SupervisedRun;
 import java.lang.reflect.AccessibleObject;
@@ -34,8 +36,8 @@ final class ProxyAdvice implements MethodAdvice {
 
     private static final ThreadLocal<@Nullable Method> REPORTING = new ThreadLocal<>();
 
-    /** By name, because spring-tx is optional. */
-    private static final String TRANSACTIONS = "org.springframework.transaction.interceptor.TransactionInterceptor";
+    private static final boolean HAS_TRANSACTIONS = ClassUtils.isPresent(
+            "org.springframework.transaction.interceptor.TransactionInterceptor", ProxyAdvice.class.getClassLoader());
 
     private final Class<?> beanClass;
     private final Method method;
@@ -62,7 +64,11 @@ final class ProxyAdvice implements MethodAdvice {
     }
 
     static boolean isForTransactions(Object advice) {
-        return advice instanceof TransactionHook || advice.getClass().getName().equals(TRANSACTIONS);
+        return advice instanceof TransactionHook || isTransactionInterceptor(advice);
+    }
+
+    private static boolean isTransactionInterceptor(Object advice) {
+        return HAS_TRANSACTIONS && advice instanceof TransactionInterceptor;
     }
 
     /** A proxy is best changed before other threads call it. */
@@ -170,7 +176,7 @@ final class ProxyAdvice implements MethodAdvice {
         if (advice instanceof AsyncExecutionInterceptor async) {
             return new AsyncHook(async);
         }
-        return advice.getClass().getName().equals(TRANSACTIONS)
+        return isTransactionInterceptor(advice)
                 ? new TransactionHook((MethodInterceptor) advice)
                 : null;
     }

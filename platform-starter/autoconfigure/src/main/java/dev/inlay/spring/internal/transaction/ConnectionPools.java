@@ -1,5 +1,6 @@
 package dev.inlay.spring.internal.transaction;
 
+import org.springframework.jdbc.datasource.LazyConnectionDataSourceProxy;
 import dev.inlay.internal.call.PoolLoad;
 import dev.inlay.spring.internal.datasource.DataSourceWrappers;
 import java.lang.reflect.Method;
@@ -42,6 +43,9 @@ public final class ConnectionPools {
             "hibernate.multi_tenant.credentials_mapper");
 
     private static final String TARGET = "targetDataSource";
+
+    private static final boolean HAS_SPRING_JDBC = ClassUtils.isPresent(
+            "org.springframework.jdbc.datasource.LazyConnectionDataSourceProxy", ConnectionPools.class.getClassLoader());
 
     private ConnectionPools() {}
 
@@ -90,7 +94,7 @@ public final class ConnectionPools {
     public static boolean isLazy(Object pool) {
         Object target = property(pool, TARGET);
         return target != null
-                && (PropertyAccessorFactory.forBeanPropertyAccess(pool).isWritableProperty("readOnlyDataSource")
+                && ((HAS_SPRING_JDBC && pool instanceof LazyConnectionDataSourceProxy)
                         || isLazy(target));
     }
 

@@ -1,5 +1,9 @@
 package dev.inlay.spring.internal.transaction;
 
+import org.springframework.core.SpringVersion;
+import java.lang.reflect.Method;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.Set;
@@ -17,6 +21,22 @@ final class EndedConnection {
     private static final Set<String> CALLERS_OF_LISTENERS = Set.of("triggerAfterCommit", "triggerAfterCompletion");
 
     private EndedConnection() {}
+
+    /**
+     * Spring has no API that tells whether the current code is a listener, so {@link #isInListener} relies on private names.
+     *
+     * @param manager the class that calls the listeners
+     * @throws IllegalStateException if it lacks one of these names
+     */
+    static void requireCallersOfListeners(Class<?> manager) {
+        Set<String> declared =
+                Stream.of(manager.getDeclaredMethods()).map(Method::getName).collect(Collectors.toSet());
+        if (!declared.containsAll(CALLERS_OF_LISTENERS)) {
+            throw new IllegalStateException("Inlay cannot tell the listeners of a transaction with Spring "
+                    + SpringVersion.getVersion()
+                    + ", so their changes might not be committed (cure: upgrade Inlay, or go back to the previous version of Spring)");
+        }
+    }
 
     /** Whether a connection that the application has passed is that one. */
     static boolean is(Connection given) throws SQLException {

@@ -1,5 +1,6 @@
 package dev.inlay.spring.internal.transaction;
 
+import org.springframework.core.NativeDetector;
 import javax.sql.DataSource;
 import org.jspecify.annotations.Nullable;
 import org.springframework.beans.factory.config.BeanPostProcessor;
@@ -12,6 +13,13 @@ import org.springframework.transaction.support.TransactionSynchronizationManager
 
 /** Lets the transaction managers of the application mark their transactions, so that the outbox and the inbox find the right one. */
 public final class TransactionTracker implements BeanPostProcessor, PriorityOrdered {
+
+    public TransactionTracker() {
+        // A native image has only the methods for which there are hints.
+        if (!NativeDetector.inNativeImage()) {
+            EndedConnection.requireCallersOfListeners(AbstractPlatformTransactionManager.class);
+        }
+    }
 
     @Override
     public Object postProcessAfterInitialization(Object bean, String name) {

@@ -25,11 +25,6 @@
     </dependency>
     <dependency>
       <groupId>dev.inlay</groupId>
-      <artifactId>inlay-component-redis</artifactId>
-      <scope>test</scope>
-    </dependency>
-    <dependency>
-      <groupId>dev.inlay</groupId>
       <artifactId>inlay-dashboard</artifactId>
       <scope>test</scope>
     </dependency>

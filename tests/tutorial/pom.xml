@@ -9,7 +9,7 @@
   </parent>
   <artifactId>inlay-tutorial-tests</artifactId>
   <name>Inlay :: tests :: tutorial</name>
-  <description>Follows docs/tutorial.md. CONTRIBUTING.md has the command.</description>
+  <description>Follows docs/tutorial.md. docs/contributing/tests.md has the command.</description>
 
   <dependencies>
     <dependency>

@@ -63,11 +63,11 @@ final class ProjectFiles {
         return name.substring(name.lastIndexOf('.') + 1).toLowerCase(Locale.ROOT);
     }
 
-    /** The text of a file, to sort the file. Whoever validates the file reports a wrong encoding. */
+    /** The text of a file, to sort the file. */
     static String read(Path file) throws IOException {
         if (Files.size(file) > MAX_SIZE) {
             throw new IOException("it has more than " + MAX_SIZE + " bytes");
         }
-        return TextFiles.decodeLeniently(Files.readAllBytes(file));
+        return TextFiles.read(file);
     }
 }

@@ -83,7 +83,7 @@ final class Manifests {
     private static Map<String, String> texts(String source, Path workingDirectory) {
         try {
             if (source.equals("-")) {
-                return Map.of("standard input", TextFiles.decodeLeniently(System.in.readAllBytes()));
+                return Map.of("standard input", TextFiles.decode(System.in.readAllBytes()));
             }
             if (source.matches("https?://.*")) {
                 return Map.of(source, fetch(URI.create(source)));
@@ -119,7 +119,7 @@ final class Manifests {
                 throw new CommandFailedException(
                         address + " answers with status " + response.statusCode() + " (expected: 200)");
             }
-            return TextFiles.decodeLeniently(response.body());
+            return TextFiles.decode(response.body());
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             throw new CommandFailedException(address + " was not read: interrupted");

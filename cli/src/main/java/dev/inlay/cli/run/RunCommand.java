@@ -176,7 +176,7 @@ public final class RunCommand implements Callable<Integer> {
         }
         RunTemplate template = file.equals("-")
                 ? TemplateReader.readText(
-                        TextFiles.decodeLeniently(System.in.readAllBytes()), workingDirectory, this::warn)
+                        TextFiles.decode(System.in.readAllBytes()), workingDirectory, this::warn)
                 : TemplateReader.readFile(workingDirectory.resolve(file).normalize(), this::warn);
         if (isOnKubernetes) {
             return ClusterTemplate.run(template, environment, terminal, deployer);

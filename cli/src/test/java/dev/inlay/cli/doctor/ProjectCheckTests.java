@@ -140,7 +140,7 @@ class ProjectCheckTests {
         Files.writeString(
                 folder.resolve("dapr.yaml"), "version: 1\n# Zürich\napps: []", Charset.forName("windows-1252"));
 
-        assertThat(findings()).singleElement().asString().contains("line 2", "Windows-1252");
+        assertThat(findings()).singleElement().asString().contains("dapr.yaml", "UTF-8");
     }
 
     /** The validator refuses everything for the application {@code billing}. */

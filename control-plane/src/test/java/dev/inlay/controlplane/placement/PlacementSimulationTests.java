@@ -9,7 +9,7 @@ import java.util.stream.LongStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** Placement under random disturbances. CONTRIBUTING.md says how to run it longer, and how to repeat a failure. */
+/** Placement under random disturbances. docs/contributing/tests.md says how to run it longer, and how to repeat a failure. */
 @Tag("slow")
 class PlacementSimulationTests {
 

@@ -439,7 +439,7 @@ class PlacementRestartTests {
 
     @Test
     void aTypeThatThisApplicationSharesWithAnotherIsReportedOnceWithBothNames() {
-        try (LogLines log = new LogLines("dev.inlay.internal.network.placement")) {
+        try (LogLines log = new LogLines("dev.inlay.internal")) {
             for (int version = 2; version <= 3; version++) {
                 Assignment.Builder shared = assignment(version, SELF)
                         .addHosts(AssignedHost.newBuilder()

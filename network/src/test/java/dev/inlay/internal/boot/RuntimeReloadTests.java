@@ -272,7 +272,7 @@ class RuntimeReloadTests implements ReloadListener, ComponentFactory {
         write("policies.yaml", POLICIES.formatted("5s"));
         write("wrong.yaml", POLICIES.formatted("soon").replace("name: policies", "name: wrong"));
 
-        try (LogLines lines = new LogLines(ManagedRuntime.class)) {
+        try (LogLines lines = new LogLines("dev.inlay.internal.boot")) {
             start();
             assertThat(lines.at(Level.INFO)).contains("Resiliency policies in use: policies");
         }

@@ -1,6 +1,5 @@
 package dev.inlay.internal.boot;
 
-import dev.inlay.InlayRuntime;
 import dev.inlay.RuntimeOptions;
 import dev.inlay.internal.component.ComponentHandle;
 import dev.inlay.internal.peer.HostAddress;
@@ -21,7 +20,7 @@ import reactor.core.publisher.Mono;
 /** The port for calls of other instances, and its entry in name resolution. Thread-safe. */
 final class InternalPort {
 
-    private static final Logger LOG = LoggerFactory.getLogger(InlayRuntime.class);
+    private static final Logger LOG = LoggerFactory.getLogger(InternalPort.class);
 
     private final RuntimeOptions options;
     private final HostAddress host;

@@ -1,6 +1,5 @@
 package dev.inlay.internal.boot;
 
-import dev.inlay.InlayRuntime;
 import dev.inlay.component.ComponentManifest;
 import dev.inlay.component.Fault;
 import dev.inlay.component.InvalidManifestException;
@@ -26,7 +25,7 @@ import org.slf4j.LoggerFactory;
  */
 final class StartManifests {
 
-    private static final Logger LOG = LoggerFactory.getLogger(InlayRuntime.class);
+    private static final Logger LOG = LoggerFactory.getLogger(StartManifests.class);
 
     private final RuntimeBuilder builder;
     private final List<InvalidComponent> ignored = new ArrayList<>();

@@ -1,5 +1,6 @@
 package dev.inlay.internal.crypto;
 
+import java.io.IOException;
 import com.nimbusds.jose.JOSEException;
 import com.nimbusds.jose.jwk.JWK;
 import com.nimbusds.jose.jwk.KeyUse;
@@ -60,8 +61,8 @@ public final class JsonWebKeys {
     /** The error is dropped, because it may quote the document. */
     private static @Nullable Map<String, Object> object(byte[] document) {
         try {
-            return JSONObjectUtils.parse(TextFiles.decodeLeniently(document));
-        } catch (ParseException | RuntimeException e) {
+            return JSONObjectUtils.parse(TextFiles.decode(document));
+        } catch (IOException | ParseException | RuntimeException e) {
             return null;
         }
     }

@@ -1,5 +1,6 @@
 package dev.inlay.internal.crypto;
 
+import java.io.IOException;
 import dev.inlay.internal.file.TextFiles;
 import dev.inlay.internal.identity.Pem;
 import java.nio.charset.StandardCharsets;
@@ -29,7 +30,7 @@ public final class KeyFiles {
         boolean mayBeRaw = AES_KEY_SIZES.contains(content.length);
         String text = mayBeRaw
                 ? new String(content, StandardCharsets.ISO_8859_1)
-                : TextFiles.decodeLeniently(content).strip();
+                : textOf(name, content);
         String file = fileName.toLowerCase(Locale.ROOT);
         if (text.isEmpty()) {
             throw LocalKey.unusable(name, "is empty");
@@ -80,5 +81,13 @@ public final class KeyFiles {
             }
         }
         return raw;
+    }
+
+    private static String textOf(String name, byte[] content) {
+        try {
+            return TextFiles.decode(content).strip();
+        } catch (IOException e) {
+            throw LocalKey.unusable(name, "is neither a raw key of 16, 24 or 32 bytes nor text in UTF-8");
+        }
     }
 }

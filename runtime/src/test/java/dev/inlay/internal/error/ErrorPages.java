@@ -18,7 +18,7 @@ import java.util.stream.Collectors;
 /** Makes the pages in {@code docs/errors} from the rows of the catalogue and their Javadoc. */
 final class ErrorPages {
 
-    private static final Path SOURCES = Path.of("src", "main", "java", "dev", "inlay", "error");
+    private static final Path SOURCES = Path.of("..", "api", "src", "main", "java", "dev", "inlay", "error");
     private static final Pattern DOCUMENTED_ROW =
             Pattern.compile("/\\*\\*((?:(?!\\*/).)*+)\\*/\\s+([A-Z][A-Z_]*)\\(", Pattern.DOTALL);
 

@@ -180,12 +180,12 @@ class ArchitectureTests {
                     "dev.inlay.testkit.internal.job..",
                     "dev.inlay.component.pluggable..",
                     "dev.inlay.controlplane..",
-                    "dev.inlay.testkit.controlplane..",
-                    "dev.inlay.protocol..",
-                    "dev.inlay.testkit.classlist..")
+                    "dev.inlay.testkit.internal.controlplane..",
+"dev.inlay.protocol..",
+"dev.inlay.testkit.internal.classlist..")
             .and()
             // The JobStore of Redis.
-            .haveNameNotMatching("dev\\.inlay\\.component\\.redis\\.\\w*(Job|FailedTriggers).*")
+            .haveNameNotMatching("dev\\.inlay\\.component\\.redis\\.internal\\.\\w*(Job|FailedTriggers).*")
             .should()
             .dependOnClassesThat()
             .resideInAnyPackage("dev.inlay.protocol..", "io.dapr..", "com.google.protobuf..", "io.grpc..")
@@ -202,7 +202,7 @@ class ArchitectureTests {
             .arePublic()
             .and()
             .areDeclaredInClassesThat()
-            .resideOutsideOfPackages("dev.inlay.spring.internal.boot..", "dev.inlay.samples..", "dev.inlay.protocol..")
+            .resideOutsideOfPackages("dev.inlay.spring.internal.boot..", "dev.inlay.internal.endpoint", "dev.inlay.internal.json", "dev.inlay.samples..", "dev.inlay.protocol..")
             .should(notUseInSignature("com.fasterxml.jackson"))
             .because("the same jar must work with Jackson 2 in Spring Boot 3.5 and Jackson 3 in Spring Boot 4");
 

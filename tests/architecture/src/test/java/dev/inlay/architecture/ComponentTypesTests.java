@@ -15,7 +15,7 @@ import org.junit.jupiter.api.Test;
 class ComponentTypesTests {
 
     private static final Path LIST =
-            Path.of("..", "..", "runtime", "src", "main", "resources", "dev", "inlay", "component", "types.txt");
+            Path.of("..", "..", "runtime", "src", "main", "resources", "dev", "inlay", "internal", "component", "types.txt");
 
     @Test
     void everyTypeIsListedWithItsModuleAndNoneAsLacking() throws IOException {

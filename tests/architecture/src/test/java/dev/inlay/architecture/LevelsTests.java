@@ -46,6 +46,14 @@ class LevelsTests {
             .because("jobs, workflows and actors work without a network");
 
     @ArchTest
+    static final ArchRule theDashboardWorksWithoutTheNetwork = noClasses()
+            .that()
+            .resideInAnyPackage("dev.inlay.dashboard..", "dev.inlay.spring.dashboard..")
+            .should()
+            .dependOnClassesThat()
+            .resideInAnyPackage(ENGINES + "network..", "io.grpc..", "io.netty..", "reactor.netty..");
+
+    @ArchTest
     static void noPackageUsesOneOfAHigherLevel(JavaClasses classes) throws IOException {
         Map<String, Integer> rows = rowsOfTheTable();
         List<JavaClass> engines =

@@ -48,14 +48,14 @@ class JobsOnlyStartTests {
     private static final Pattern THREAD_OF_INLAY =
             Pattern.compile("(inlay|parallel|boundedElastic|reactor|grpc|PostgreSQL|CompletableFuture|ForkJoin).*");
 
-    /** Spring loads a few interfaces of these libraries that its conditions and the signatures of beans name. Every use of Netty needs
-     * {@code PlatformDependent}. */
-    private static final Pattern STARTED_NETWORK = Pattern.compile(
-            "] ((?:io\\.grpc\\.(?!Channel )|io\\.netty\\.(?:channel\\.(?:epoll|kqueue|nio)|handler\\.(?:ssl|codec))|io\\.netty\\.util\\.internal\\.PlatformDependent)\\S*) source");
+    /** With the driver for PostgreSQL. */
+    private static final int MAX_JARS = 35;
+
+    private static final Pattern OF_SPRING_JDBC =
+            Pattern.compile("^(HikariCP|spring-(jdbc|tx|boot-(starter-jdbc|jdbc|persistence|sql|transaction)))\\b");
 
     private static EmbeddedPostgres postgres;
     private static ChildProcess application;
-    private static Path classLog;
     private static int port;
 
     @BeforeAll
@@ -64,17 +64,13 @@ class JobsOnlyStartTests {
                 .setPort(FreePorts.find())
                 .setPGStartupWait(Duration.ofMinutes(1))
                 .start();
-        classLog = home.resolve("classes.log");
         port = FreePorts.find();
-        Path built = Path.of(
-                "../startup-applications/jobs/target",
-                SpringBootVersion.getVersion().startsWith("3.") ? "boot3" : "");
+        Path built = builtFolder("jobs");
         List<String> command = List.of(
                 Path.of(System.getProperty("java.home"), "bin", "java").toString(),
                 "-XX:TieredStopAtLevel=1",
                 "-XX:+UseSerialGC",
                 "-XX:ActiveProcessorCount=" + CORES,
-                "-Xlog:class+load:file=" + classLog + "::filecount=0",
                 "-Duser.home=" + home,
                 "-cp",
                 built.resolve("classes").toAbsolutePath()
@@ -138,14 +134,28 @@ class JobsOnlyStartTests {
     }
 
     @Test
-    void neitherGrpcNorATransportOfNettyIsLoaded() throws IOException {
-        String classes = Files.readString(classLog);
+    void theLibrariesKeepTheirBudget() throws IOException {
+        List<String> added = new ArrayList<>(jarsOf("jobs"));
+        added.removeAll(jarsOf("plain"));
+        added.removeIf(OF_SPRING_JDBC.asPredicate());
 
-        assertThat(classes).contains("] dev.inlay.job.JobClient source");
-        assertThat(STARTED_NETWORK.matcher(classes).results().map(match -> match.group(1)))
-                .as(
-                        "If only the list for preloading has brought them, run StartupClassesTests with -Dinlay.rewrite=true")
-                .isEmpty();
+        assertThat(added)
+                .anyMatch(jar -> jar.contains("protobuf"))
+                .noneMatch(Pattern.compile("grpc|netty|network|redis|lettuce|kubernetes|prometheus").asPredicate())
+                .hasSizeLessThanOrEqualTo(MAX_JARS);
+    }
+
+    private static Path builtFolder(String application) {
+        return Path.of(
+                "../startup-applications", application, "target", SpringBootVersion.getVersion().startsWith("3.") ? "boot3" : "");
+    }
+
+    /** A module of Inlay may be a folder of classes, so each entry is the end of its path. */
+    private static List<String> jarsOf(String application) throws IOException {
+        return Stream.of(Files.readString(builtFolder(application).resolve("runtime.classpath")).split(File.pathSeparator))
+                .map(Path::of)
+                .map(path -> path.subpath(path.getNameCount() - 3, path.getNameCount()).toString())
+                .toList();
     }
 
     @Test

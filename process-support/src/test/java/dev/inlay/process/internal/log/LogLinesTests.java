@@ -148,7 +148,7 @@ class LogLinesTests {
     @Test
     void aLoggerOfTheRuntimeHasItsScopeAndKeyValuePairsAsFields() {
         output.configure(SETTINGS);
-        Logger logger = new ScopedLogger("dev.inlay.api.http.RequestLog", output);
+        Logger logger = new ScopedLogger("dev.inlay.internal.network.api.http.RequestLog", output);
 
         logger.atInfo()
                 .addKeyValue("method", "GET /v1.0/state")

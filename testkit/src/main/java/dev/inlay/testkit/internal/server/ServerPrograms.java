@@ -18,7 +18,7 @@ public final class ServerPrograms {
                 .filter(Files::isExecutable)
                 .findFirst()
                 .orElseThrow(() -> new IllegalStateException(program
-                        + " is neither in TEST_SERVERS nor on the PATH (cure: install it as CONTRIBUTING.md says)"))
+                        + " is neither in TEST_SERVERS nor on the PATH (cure: install it as docs/contributing/tests.md says)"))
                 .toString();
     }
 }

@@ -109,6 +109,6 @@ record MongoTls(
     }
 
     private static String read(String file) throws IOException {
-        return TextFiles.decodeLeniently(Files.readAllBytes(Path.of(file)));
+        return TextFiles.read(Path.of(file));
     }
 }

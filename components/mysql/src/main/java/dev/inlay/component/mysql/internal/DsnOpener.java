@@ -107,7 +107,7 @@ record DsnOpener(ConnectionSettings settings, String schema, boolean countsFound
     private static String certificates(Path file) {
         String fault;
         try {
-            String pem = TextFiles.decodeLeniently(Files.readAllBytes(file));
+            String pem = TextFiles.read(file);
             if (pem.contains(CERTIFICATE)) {
                 return pem.substring(pem.indexOf(CERTIFICATE));
             }

@@ -121,7 +121,7 @@ public final class PostgresTlsFactory extends SSLSocketFactory {
     private static List<X509Certificate> defaultRoots() {
         try {
             List<X509Certificate> roots =
-                    new ArrayList<>(Pem.certificates(TextFiles.decodeLeniently(Files.readAllBytes(defaultRootFile()))));
+                    new ArrayList<>(Pem.certificates(TextFiles.read(defaultRootFile())));
             TrustManagerFactory ofJvm = TrustManagerFactory.getInstance(TrustManagerFactory.getDefaultAlgorithm());
             ofJvm.init((KeyStore) null);
             roots.addAll(List.of(((X509TrustManager) ofJvm.getTrustManagers()[0]).getAcceptedIssuers()));
@@ -146,7 +146,7 @@ public final class PostgresTlsFactory extends SSLSocketFactory {
         try (InputStream resource = Files.exists(Path.of(file))
                 ? null
                 : PostgresTlsFactory.class.getClassLoader().getResourceAsStream(file)) {
-            return TextFiles.decodeLeniently(
+            return TextFiles.decode(
                     resource == null ? Files.readAllBytes(Path.of(file)) : resource.readAllBytes());
         } catch (IOException e) {
             throw new IllegalArgumentException(parameter + " cannot be read: " + ErrorMessages.of(e), e);

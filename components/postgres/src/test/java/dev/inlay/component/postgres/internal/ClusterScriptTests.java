@@ -16,7 +16,7 @@ class ClusterScriptTests {
     }
 
     private static void assertScript(String name, SqlFormat format) {
-        assertThat(PostgresMembers.class.getResourceAsStream(name))
+        assertThat(PostgresMembers.class.getResourceAsStream("/dev/inlay/component/postgres/" + name))
                 .asString(StandardCharsets.UTF_8)
                 .isEqualToNormalizingWhitespace(String.join(";\n", format.statementsAfter(0)) + ";");
     }

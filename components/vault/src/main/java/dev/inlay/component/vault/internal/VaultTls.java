@@ -119,7 +119,7 @@ final class VaultTls {
         List<X509Certificate> found = new ArrayList<>();
         try (Stream<Path> files = Files.walk(path, FileVisitOption.FOLLOW_LINKS)) {
             for (Path file : files.filter(Files::isRegularFile).toList()) {
-                found.addAll(Pem.certificates(TextFiles.decodeLeniently(Files.readAllBytes(file))));
+                found.addAll(Pem.certificates(TextFiles.read(file)));
             }
         }
         return found;

@@ -38,8 +38,8 @@ final class InlayRuntimeHints implements RuntimeHintsRegistrar {
         addProviders(ComponentFactory.class, hints, classes);
         addProviders(ComponentFactorySource.class, hints, classes);
         for (String name : List.of(
-                "mysql.MySqlClusterStoreFactory",
-                "postgres.PostgresClusterStoreFactory",
+                "mysql.internal.MySqlClusterStoreFactory",
+                "postgres.internal.PostgresClusterStoreFactory",
                 "postgres.internal.PostgresSocketFactory",
                 "postgres.internal.PostgresTlsFactory")) {
             hints.reflection()

@@ -25,8 +25,8 @@ public final class ModuleCheck {
     /** A class of {@code inlay-component-redis}, for conditions. */
     public static final String REDIS = "dev.inlay.component.redis.internal.RedisStateStoreFactory";
 
+    public static final String LETTUCE = "io.lettuce.core.resource.ClientResources";
     public static final boolean HAS_NETWORK = isPresent(NETWORK);
-    public static final boolean HAS_REDIS = isPresent(REDIS);
 
     private ModuleCheck() {}
 
@@ -70,10 +70,10 @@ public final class ModuleCheck {
 
     /** Without the module, state and locks that are in the application's Redis would be looked for in another store. */
     public static void requireRedis(InlayProperties properties, ApplicationContext context) {
-        if (HAS_REDIS
+        if (ClassUtils.isPresent(REDIS, context.getClassLoader())
                 || properties.isolated()
                 || properties.cluster().ignoreDataIn().contains(FormerStore.REDIS)
-                || !isPresent("io.lettuce.core.resource.ClientResources")) {
+                || !ClassUtils.isPresent(LETTUCE, context.getClassLoader())) {
             return;
         }
         if (OnRedisAddressCondition.hasAddress(context.getEnvironment()) || hasServiceConnection(context)) {

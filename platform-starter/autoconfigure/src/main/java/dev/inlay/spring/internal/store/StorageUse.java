@@ -1,5 +1,6 @@
 package dev.inlay.spring.internal.store;
 
+import dev.inlay.state.StateClient;
 import dev.inlay.InlayRuntime;
 import dev.inlay.internal.actor.typed.ActorClass;
 import dev.inlay.internal.bytecode.ClassFiles;
@@ -84,7 +85,7 @@ public record StorageUse(Set<Kind> kinds, Set<String> eventConstants) {
         return type.getName().startsWith("dev.inlay.")
                 && (bean.startsWith("inlay")
                         || bean.contains("AutoConfiguration")
-                        || Stream.of(InlayRuntime.class, StorageUse.class)
+                        || Stream.of(StateClient.class, InlayRuntime.class, StorageUse.class)
                                 .anyMatch(own -> own.getProtectionDomain().equals(type.getProtectionDomain())));
     }
 

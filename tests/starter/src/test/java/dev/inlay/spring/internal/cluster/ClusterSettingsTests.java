@@ -260,7 +260,7 @@ class ClusterSettingsTests {
                 "dev.inlay:inlay-component-postgres");
         assertRefused(
                 application("inlay.cluster.store=redis").withClassLoader(new FilteredClassLoader("io.lettuce")),
-                "io.lettuce:lettuce-core");
+                "dev.inlay:inlay-component-redis");
     }
 
     @Test

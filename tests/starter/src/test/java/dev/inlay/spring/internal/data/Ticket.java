@@ -1,4 +1,4 @@
-package dev.inlay.spring.data;
+package dev.inlay.spring.internal.data;
 
 import org.jspecify.annotations.Nullable;
 import org.springframework.data.annotation.Id;
@@ -6,13 +6,13 @@ import org.springframework.data.annotation.Version;
 import org.springframework.data.keyvalue.annotation.KeySpace;
 
 @KeySpace("ticket")
-public record Ticket(
+record Ticket(
         @Id String id,
         String owner,
         int votes,
         @Version @Nullable String version) {
 
-    public Ticket withVote() {
+    Ticket withVote() {
         return new Ticket(id, owner, votes + 1, version);
     }
 }

@@ -1,8 +1,7 @@
-package dev.inlay.spring.data;
+package dev.inlay.spring.internal.data;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.inlay.spring.internal.data.StateRepositoryTests;
 import java.nio.file.Path;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;

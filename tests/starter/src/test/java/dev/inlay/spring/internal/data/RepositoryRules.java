@@ -1,5 +1,6 @@
-package dev.inlay.spring.data;
+package dev.inlay.spring.internal.data;
 
+import dev.inlay.spring.data.StateRepository;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;

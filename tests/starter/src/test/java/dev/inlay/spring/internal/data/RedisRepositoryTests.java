@@ -1,5 +1,6 @@
-package dev.inlay.spring.data;
+package dev.inlay.spring.internal.data;
 
+import dev.inlay.spring.data.EnableStateRepositories;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.inlay.spring.apps.ApplicationLauncher;

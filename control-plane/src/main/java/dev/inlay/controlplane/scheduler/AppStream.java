@@ -1,5 +1,6 @@
 package dev.inlay.controlplane.scheduler;
 
+import dev.inlay.internal.job.model.QueueTarget;
 import com.google.protobuf.Any;
 import dev.inlay.internal.job.model.ExtraFields;
 import dev.inlay.internal.job.model.JobKeys;
@@ -94,7 +95,7 @@ final class AppStream implements StreamObserver<WatchJobsRequest>, Outlet {
         }
         WatchJobsRequestInitial initial = request.getInitial();
         authorization.check(initial);
-        Set<String> targets = targets(initial);
+        Set<QueueTarget> targets = targets(initial);
         if (targets.isEmpty()) {
             throw invalid("the application accepts no jobs (expected: actor types, or jobs of the application)");
         }
@@ -104,7 +105,7 @@ final class AppStream implements StreamObserver<WatchJobsRequest>, Outlet {
                 .map(limit -> limit(initial.getNamespace(), limit))
                 .toList();
         return new TriggerSubscription(targets, limits, ExtraFields.instanceOf(request))
-                .withMethods(JobKeys.appTarget(initial.getNamespace(), initial.getAppId()), methods(request));
+                .withMethods(new QueueTarget.Application(initial.getNamespace(), initial.getAppId()), methods(request));
     }
 
     /** Their names become those of queues, so one that the database refuses would hold up the claims of all applications. */
@@ -123,20 +124,20 @@ final class AppStream implements StreamObserver<WatchJobsRequest>, Outlet {
 
     private static Limit limit(String namespace, ConcurrencyLimit limit) {
         return new Limit(
-                JobKeys.actorTarget(namespace, limit.getActor().getType()), limit.getName(), limit.getMaxConcurrent());
+                new QueueTarget.ActorType(namespace, limit.getActor().getType()), limit.getName(), limit.getMaxConcurrent());
     }
 
-    private static Set<String> targets(WatchJobsRequestInitial initial) {
+    private static Set<QueueTarget> targets(WatchJobsRequestInitial initial) {
         List<JobTargetType> accepted = initial.getAcceptJobTypesList();
         if (new HashSet<>(accepted).size() < accepted.size()) {
             throw invalid("duplicate target type specified: " + accepted);
         }
-        Set<String> targets = new HashSet<>();
+        Set<QueueTarget> targets = new HashSet<>();
         if (accepted.isEmpty() || accepted.contains(JobTargetType.JOB_TARGET_TYPE_JOB)) {
-            targets.add(JobKeys.appTarget(initial.getNamespace(), initial.getAppId()));
+            targets.add(new QueueTarget.Application(initial.getNamespace(), initial.getAppId()));
         }
         if (accepted.isEmpty() || accepted.contains(JobTargetType.JOB_TARGET_TYPE_ACTOR_REMINDER)) {
-            initial.getActorTypesList().forEach(type -> targets.add(JobKeys.actorTarget(initial.getNamespace(), type)));
+            initial.getActorTypesList().forEach(type -> targets.add(new QueueTarget.ActorType(initial.getNamespace(), type)));
         }
         return targets;
     }

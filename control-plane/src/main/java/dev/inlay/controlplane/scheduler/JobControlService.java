@@ -1,8 +1,8 @@
 package dev.inlay.controlplane.scheduler;
 
+import dev.inlay.internal.job.model.QueueTarget;
 import dev.inlay.internal.job.control.ApplicationStore;
 import dev.inlay.internal.job.control.ControlCall;
-import dev.inlay.internal.job.model.JobKeys;
 import dev.inlay.internal.job.model.SchedulerDocuments;
 import dev.inlay.internal.job.store.JobStore;
 import dev.inlay.internal.job.trigger.TriggerLoop;
@@ -39,10 +39,10 @@ record JobControlService(
         String namespace = Objects.requireNonNullElse(request.namespace(), "");
         String appId = Objects.requireNonNullElse(request.appId(), "");
         authorization.check(namespace, appId);
-        String target = JobKeys.appTarget(namespace, appId);
+        QueueTarget.Application target = new QueueTarget.Application(namespace, appId);
         UnaryOperator<String> keyOf = name -> {
             JobNames.check(new JobKey(JobTarget.APPLICATION, name));
-            return target + name;
+            return target.text() + name;
         };
         ApplicationStore own = new ApplicationStore(
                 store, target, keyOf, triggers.reloadPauses(), () -> triggers.wakeAt(time.now()), time);

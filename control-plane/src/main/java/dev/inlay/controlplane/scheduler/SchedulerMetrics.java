@@ -1,6 +1,6 @@
 package dev.inlay.controlplane.scheduler;
 
-import dev.inlay.internal.job.model.JobKeys;
+import dev.inlay.internal.job.model.QueueTarget;
 import dev.inlay.internal.job.trigger.LimitUsage;
 import dev.inlay.internal.job.trigger.TriggerDelivery;
 import dev.inlay.internal.job.trigger.TriggerDispatcher;
@@ -59,15 +59,15 @@ final class SchedulerMetrics implements TriggerListener {
         connected.set(0);
     }
 
-    void created(String target) {
+    void created(QueueTarget target) {
         created.increment(type(target));
     }
 
-    void rejected(String target) {
+    void rejected(QueueTarget target) {
         rejected.increment(type(target));
     }
 
-    void deleted(String target) {
+    void deleted(QueueTarget target) {
         deleted.increment(type(target));
     }
 
@@ -93,12 +93,12 @@ final class SchedulerMetrics implements TriggerListener {
     }
 
     @Override
-    public void undelivered(String target) {
+    public void undelivered(QueueTarget target) {
         undelivered.increment(type(target));
     }
 
     @Override
-    public void throttled(String target, String concurrencyKey) {
+    public void throttled(QueueTarget target, String concurrencyKey) {
         throttled.increment(label(target, concurrencyKey));
     }
 
@@ -112,12 +112,12 @@ final class SchedulerMetrics implements TriggerListener {
         }
     }
 
-    private static String type(String target) {
-        return JobKeys.isActorTarget(target) ? "actor" : "job";
+    private static String type(QueueTarget target) {
+        return target instanceof QueueTarget.ActorType ? "actor" : "job";
     }
 
-    private static String label(String target, String concurrencyKey) {
-        String type = JobKeys.nameOf(target);
+    private static String label(QueueTarget target, String concurrencyKey) {
+        String type = target.owner();
         return concurrencyKey.isEmpty() ? type : type + ":" + concurrencyKey;
     }
 }

@@ -1,5 +1,6 @@
 package dev.inlay.controlplane.scheduler;
 
+import dev.inlay.internal.job.model.QueueTarget;
 import com.google.protobuf.Message;
 import dev.inlay.internal.job.model.JobKeys;
 import dev.inlay.internal.job.model.JobTimes;
@@ -82,7 +83,7 @@ final class SchedulerService extends SchedulerGrpc.SchedulerImplBase {
         respond(caller, () -> {
             authorization.check(request.getMetadata());
             String key = JobKeys.key(request.getName(), request.getMetadata());
-            String target = JobKeys.target(request.getMetadata());
+            QueueTarget target = JobKeys.target(request.getMetadata());
             return create(request, key)
                     .doOnSuccess(created -> metrics.created(target))
                     .doOnError(error -> metrics.rejected(target))
@@ -154,7 +155,7 @@ final class SchedulerService extends SchedulerGrpc.SchedulerImplBase {
                 () -> deleteAll(
                                 metadata,
                                 () -> request.getIdPrefixMatch()
-                                        ? JobKeys.target(metadata) + actor
+                                        ? JobKeys.target(metadata).text() + actor
                                         : JobKeys.prefix(metadata))
                         .thenReturn(DeleteByMetadataResponse.getDefaultInstance()));
     }

@@ -1,5 +1,6 @@
 package dev.inlay.controlplane.scheduler;
 
+import dev.inlay.internal.job.model.QueueTarget;
 import com.google.protobuf.Any;
 import dev.inlay.controlplane.scheduler.store.InMemoryJobs;
 import dev.inlay.internal.job.model.JobKeys;
@@ -46,10 +47,10 @@ final class SimulatedCluster {
         public void finished(TriggerDelivery delivery, boolean succeeded, Duration latency) {}
 
         @Override
-        public void undelivered(String target) {}
+        public void undelivered(QueueTarget target) {}
 
         @Override
-        public void throttled(String target, String concurrencyKey) {}
+        public void throttled(QueueTarget target, String concurrencyKey) {}
     };
 
     private final Random random;
@@ -246,8 +247,8 @@ final class SimulatedCluster {
         private App(Replica replica, String appId, List<MethodOffer> methods) {
             this.replica = replica;
             this.connection = replica.triggers.connect(
-                    new TriggerSubscription(Set.of(JobKeys.appTarget("default", appId)), List.of())
-                            .withMethods(JobKeys.appTarget("default", appId), methods),
+                    new TriggerSubscription(Set.of(new QueueTarget.Application("default", appId)), List.of())
+                            .withMethods(new QueueTarget.Application("default", appId), methods),
                     this);
         }
 

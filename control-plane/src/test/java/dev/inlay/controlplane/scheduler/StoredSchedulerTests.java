@@ -1,5 +1,6 @@
 package dev.inlay.controlplane.scheduler;
 
+import dev.inlay.internal.job.model.QueueTarget;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
@@ -69,7 +70,7 @@ class StoredSchedulerTests {
     private static final Duration LIMIT = Duration.ofSeconds(60);
     private static final Instant CREATED = Instant.parse("2026-11-02T08:00:00.123Z");
     private static final String SHOP = "app||sales||shop||";
-    private static final String CARTS = "actorreminder||sales||Cart||";
+    private static final QueueTarget CARTS = new QueueTarget.ActorType("sales", "Cart");
     private static final String OF_SHOP =
             " metadata { app_id: 'shop' namespace: 'sales' target { job {} } concurrency_key: 'reports' }";
 
@@ -125,8 +126,8 @@ class StoredSchedulerTests {
         String url = empty("sqlite");
         execute(url, Files.readString(FIXTURES.resolve(release + "/scheduler-tasks-sqlite.sql")));
         String shop = "app||default||shop||";
-        String durable = shop + "#Mailer.print";
-        String named = shop + "#overdue-*#";
+        QueueTarget durable = QueueTarget.parse(shop + "#Mailer.print");
+        QueueTarget named = QueueTarget.parse(shop + "#overdue-*#");
         try (JdbcJobStore store = new JdbcJobStore(url, new Properties())) {
             await(store.join("scheduler-1", "scheduler-1.example:50006"));
 
@@ -167,17 +168,17 @@ class StoredSchedulerTests {
 
     @Test
     void theTasksOfEachConcurrencyKeyWaitInTheOrderOfTheirDueTimes() throws Exception {
-        String bake = JobKeys.methodTarget(JobKeys.appTarget("default", "shop"), "Oven.bake");
+        QueueTarget.Method bake = new QueueTarget.Application("default", "shop").taskMethod("Oven.bake");
         String hashed = TaskNames.concurrencyKey("Café #1");
         try (JdbcJobStore store = loadQueues()) {
-            assertThat(await(store.parkedTargets())).containsExactly(JobKeys.anyKeyTarget(bake));
+            assertThat(await(store.parkedTargets())).containsExactly(bake.withAnyKey());
             assertThat(await(store.parkedKeys(bake, "", 10))).containsExactly("north", hashed);
             assertThat(await(store.backlog(bake, 10)))
                     .isEqualTo(new JobStore.Backlog(3, Instant.parse("2026-11-02T08:00:01Z")));
 
-            Trigger rye = only(await(store.claimParked(JobKeys.keyTarget(bake, "north"), 1)));
-            Trigger bun = only(await(store.claimParked(JobKeys.keyTarget(bake, "north"), 10)));
-            Trigger tart = only(await(store.claimParked(JobKeys.keyTarget(bake, hashed), 10)));
+            Trigger rye = only(await(store.claimParked(bake.withKey("north"), 1)));
+            Trigger bun = only(await(store.claimParked(bake.withKey("north"), 10)));
+            Trigger tart = only(await(store.claimParked(bake.withKey(hashed), 10)));
             List<Trigger> all = List.of(rye, bun, tart);
             assertThat(all).map(Trigger::concurrencyKey).containsExactly("north", "north", hashed);
             assertThat(await(store.load(all)))
@@ -330,7 +331,7 @@ class StoredSchedulerTests {
     private static void assertExpire(Trigger trigger) throws IOException {
         assertJob(
                 trigger,
-                CARTS,
+                CARTS.text(),
                 "42||expire",
                 new Progress(CREATED, CREATED.plusSeconds(3), 0, 0),
                 "name: 'expire' metadata { app_id: 'carts' namespace: 'sales' target { actor { id: '42' type: 'Cart' } } }"
@@ -344,7 +345,7 @@ class StoredSchedulerTests {
                 .isEqualTo(new Trigger(
                         target + name,
                         trigger.generation(),
-                        target,
+QueueTarget.parse(target),
                         progress,
                         TextFormat.parse(definition, NamedJob.class),
                         trigger.dataBytes()));

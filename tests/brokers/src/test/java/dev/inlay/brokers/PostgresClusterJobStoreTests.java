@@ -142,7 +142,7 @@ class PostgresClusterJobStoreTests {
                     .extracting(Replica::id)
                     .containsExactly("two");
             assertThat(other.scan("", 1).block(LIMIT)).isEmpty();
-            other.deleteAll(reminder.target()).block(LIMIT);
+            other.deleteAll(reminder.target().text()).block(LIMIT);
         }
 
         assertThat(own.claimed().block(LIMIT)).containsExactly(reminder);

@@ -1,5 +1,6 @@
 package dev.inlay.brokers;
 
+import dev.inlay.internal.job.model.QueueTarget;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -8,7 +9,6 @@ import static org.awaitility.Awaitility.await;
 import com.google.protobuf.Any;
 import dev.inlay.component.postgres.internal.PostgresClusterStoreFactory;
 import dev.inlay.internal.cluster.ClusterStore;
-import dev.inlay.internal.job.model.JobKeys;
 import dev.inlay.internal.job.model.Micros;
 import dev.inlay.internal.job.model.TaskNames;
 import dev.inlay.internal.job.model.TaskTable;
@@ -163,14 +163,14 @@ class PostgresQueueTests {
     void the_queues_of_concurrency_keys_read_no_dead_rows_and_lose_no_task(int keys) {
         JobStore jobs = join("one");
         JobStore other = join("two");
-        String method = JobKeys.methodTarget(job("any", NOW).target(), "mail");
+        QueueTarget.Method method = job("any", NOW).application().taskMethod("mail");
         sql.update("""
         insert into inlay_cluster_jobs (job_key, generation, queue, due_at, tick_at, created_at, triggered, failures, definition)
         select 'default/shop/' || n, 0, 'default/shop/' || ? || md5((n % ?)::text), n, 0, 0, 0, 0, ''
         from generate_series(1, ?) n""", QueueNames.ofKeys(method), keys, DEAD_ROWS);
         sql.update("delete from inlay_cluster_jobs");
         String key = requireNonNull(sql.queryForObject("select md5('0')", String.class));
-        String target = JobKeys.keyTarget(method, key);
+        QueueTarget target = method.withKey(key);
         get(jobs.parkedKeys(method, "", 1));
         long withoutFloor = buffers("inlay_cluster_jobs", () -> get(jobs.parkedKeys(method, "", 10)));
         raiseFloors(jobs);
@@ -179,7 +179,7 @@ class PostgresQueueTests {
         Trigger task = job(TaskNames.of("mail", null), NOW).withTarget(target);
         assertThat(buffers("inlay_cluster_jobs", () -> {
                     get(other.create(task, true, null, false));
-                    assertThat(get(jobs.parkedTargets())).containsExactly(JobKeys.anyKeyTarget(method));
+                    assertThat(get(jobs.parkedTargets())).containsExactly(method.withAnyKey());
                     assertThat(get(jobs.parkedKeys(method, "", 10))).containsExactly(key);
                     assertThat(get(jobs.backlog(method, 10)).count()).isOne();
                     assertThat(get(jobs.claimParked(target, 1))).hasSize(1);
@@ -242,7 +242,7 @@ class PostgresQueueTests {
             afterCommit.run();
 
             await().atMost(LIMIT).until(() -> !woken.isEmpty());
-            assertThat(get(jobs.claimParked(JobKeys.methodTarget(task.target(), "mail"), 10)))
+            assertThat(get(jobs.claimParked(task.application().taskMethod("mail"), 10)))
                     .extracting(Trigger::key)
                     .containsExactly(task.key());
         }
@@ -254,7 +254,7 @@ class PostgresQueueTests {
         JobStore other = join("two");
         raiseFloors(jobs);
         Trigger task = job(TaskNames.of("mail", null), NOW);
-        String method = JobKeys.methodTarget(task.target(), "mail");
+        QueueTarget.Method method = task.application().taskMethod("mail");
         get(other.create(task.withTarget(method), true, null, false));
         assertThat(get(jobs.parkedTargets())).containsExactly(method);
 

@@ -1,5 +1,6 @@
 package dev.inlay.formats;
 
+import dev.inlay.internal.job.model.QueueTarget;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -20,7 +21,6 @@ import dev.inlay.internal.cluster.MemberStore.Acknowledgement;
 import dev.inlay.internal.cluster.MemberStore.Row;
 import dev.inlay.internal.cluster.MemberStore.Snapshot;
 import dev.inlay.internal.identity.Pem;
-import dev.inlay.internal.job.model.JobKeys;
 import dev.inlay.internal.job.model.Trigger;
 import dev.inlay.internal.job.scheduler.ClusterJobScheduler;
 import dev.inlay.internal.job.store.JobStore;
@@ -246,7 +246,7 @@ public abstract class StoredClusterKit {
     @Test
     final void aParkedTriggerWaitsForItsTarget() throws Exception {
         JobStore jobs = open(load()).jobs("sales", "billing");
-        String target = JobKeys.appTarget("sales", "billing");
+        QueueTarget target = new QueueTarget.Application("sales", "billing");
         jobs.join("next", "").block(LIMIT);
 
         assertThat(get(jobs.parkedTargets())).containsExactly(target);

@@ -1,5 +1,6 @@
 package dev.inlay.controlplane.scheduler.admin;
 
+import dev.inlay.internal.job.model.QueueTarget;
 import dev.inlay.internal.job.model.JobKeys;
 import dev.inlay.internal.placement.InternalActorTypes;
 import dev.inlay.protocol.internal.scheduler.NamedJob;
@@ -37,8 +38,8 @@ final class JobPaths {
     static String key(String namespace, String path) {
         String[] parts = path.split("/", -1);
         return switch (form(parts)) {
-            case "app/*/*" -> JobKeys.appTarget(namespace, parts[1]) + parts[2];
-            case "actor/*/*/*" -> JobKeys.actorTarget(namespace, parts[1]) + parts[2] + SEPARATOR + parts[3];
+            case "app/*/*" -> new QueueTarget.Application(namespace, parts[1]).text() + parts[2];
+            case "actor/*/*/*" -> new QueueTarget.ActorType(namespace, parts[1]).text() + parts[2] + SEPARATOR + parts[3];
             case "workflow/*/*/*" -> internal(namespace, parts[1], "workflow") + parts[2] + SEPARATOR + parts[3];
             case "activity/*/*" -> internal(namespace, parts[1], "activity") + parts[2] + SEPARATOR + "run-activity";
             default ->
@@ -58,9 +59,9 @@ final class JobPaths {
         return switch (form(parts)) {
             case "all" -> List.of(kinds);
             case "app" -> List.of(kinds[0]);
-            case "app/*" -> List.of(JobKeys.appTarget(namespace, parts[1]));
-            case "actor/*" -> List.of(JobKeys.actorTarget(namespace, parts[1]));
-            case "actor/*/*" -> List.of(JobKeys.actorTarget(namespace, parts[1]) + parts[2] + SEPARATOR);
+            case "app/*" -> List.of(new QueueTarget.Application(namespace, parts[1]).text());
+            case "actor/*" -> List.of(new QueueTarget.ActorType(namespace, parts[1]).text());
+            case "actor/*/*" -> List.of(new QueueTarget.ActorType(namespace, parts[1]).text() + parts[2] + SEPARATOR);
             case "workflow" -> List.of(kinds[1] + InternalActorTypes.PREFIX + namespace + ".");
             case "workflow/*" ->
                 List.of(internal(namespace, parts[1], "workflow"), internal(namespace, parts[1], "activity"));
@@ -80,6 +81,6 @@ final class JobPaths {
     }
 
     private static String internal(String namespace, String appId, String kind) {
-        return JobKeys.actorTarget(namespace, InternalActorTypes.PREFIX + namespace + "." + appId + "." + kind);
+        return new QueueTarget.ActorType(namespace, InternalActorTypes.PREFIX + namespace + "." + appId + "." + kind).text();
     }
 }

@@ -1,5 +1,6 @@
 package dev.inlay.controlplane.scheduler.store;
 
+import dev.inlay.internal.job.model.QueueTarget;
 import com.google.protobuf.Any;
 import dev.inlay.internal.job.model.DocumentStore;
 import dev.inlay.internal.job.model.JobKeys;
@@ -169,7 +170,7 @@ public final class InMemoryJobs {
                 if (!overwrite && rows.containsKey(first.key())) {
                     return false;
                 }
-                String ofDue = JobKeys.isMethodTarget(first.target()) ? TARGET + first.queueTarget() : own();
+                String ofDue = first.target().isOfMethod() ? TARGET + first.queueTarget() : own();
                 rows.put(
                         first.key(),
                         new Row(
@@ -276,25 +277,25 @@ public final class InMemoryJobs {
         }
 
         @Override
-        public Mono<List<Trigger>> claimParked(String target, int limit) {
+        public Mono<List<Trigger>> claimParked(QueueTarget target, int limit) {
             return call(() -> claim(queue(TARGET + target), limit));
         }
 
         @Override
-        public Mono<List<String>> parkedTargets() {
+        public Mono<List<QueueTarget>> parkedTargets() {
             return call(() -> rows.values().stream()
                     .map(Row::queue)
                     .filter(queue -> queue.startsWith(TARGET))
-                    .map(queue -> queue.substring(TARGET.length()))
+                    .map(queue -> QueueTarget.parse(queue.substring(TARGET.length())))
                     .map(target ->
-                            JobKeys.isKeyTarget(target) ? JobKeys.anyKeyTarget(JobKeys.withoutKey(target)) : target)
+                            target instanceof QueueTarget.Key ? target.asMethod().withAnyKey() : target)
                     .distinct()
                     .toList());
         }
 
         @Override
-        public Mono<List<String>> parkedKeys(String methodTarget, String after, int limit) {
-            String prefix = TARGET + JobKeys.keyTarget(methodTarget, "");
+        public Mono<List<String>> parkedKeys(QueueTarget methodTarget, String after, int limit) {
+            String prefix = TARGET + methodTarget.asMethod().withKey("");
             return call(() -> rows.values().stream()
                     .map(Row::queue)
                     .filter(queue -> queue.startsWith(prefix) && queue.compareTo(prefix + after) > 0)
@@ -399,10 +400,10 @@ public final class InMemoryJobs {
         }
 
         @Override
-        public Mono<Backlog> backlog(String target, int limit) {
+        public Mono<Backlog> backlog(QueueTarget target, int limit) {
             return call(() -> {
                 List<Instant> due = rows.values().stream()
-                        .filter(row -> JobKeys.withoutKey(row.queue()).equals(TARGET + target))
+                        .filter(row -> row.queue().startsWith(TARGET) && QueueTarget.parse(row.queue().substring(TARGET.length())).withoutKey().equals(target))
                         .map(Row::dueAt)
                         .sorted()
                         .limit(limit)
@@ -412,7 +413,7 @@ public final class InMemoryJobs {
         }
 
         @Override
-        public Mono<Long> countParked(String target) {
+        public Mono<Long> countParked(QueueTarget target) {
             return backlog(target, Integer.MAX_VALUE).map(Backlog::count);
         }
 

@@ -1,5 +1,6 @@
 package dev.inlay.internal.job.control;
 
+import dev.inlay.internal.job.model.QueueTarget;
 import dev.inlay.internal.encryption.Keyring;
 import dev.inlay.internal.job.model.DocumentStore;
 import dev.inlay.internal.job.model.JobKeys;
@@ -22,7 +23,7 @@ import reactor.core.publisher.Mono;
  */
 public record ApplicationStore(
         JobStore jobs,
-        String target,
+        QueueTarget.Application target,
         UnaryOperator<String> keyOf,
         Mono<Void> reloadPauses,
         Runnable wake,
@@ -31,7 +32,7 @@ public record ApplicationStore(
 
     public ApplicationStore(
             JobStore jobs,
-            String target,
+            QueueTarget.Application target,
             UnaryOperator<String> keyOf,
             Mono<Void> reloadPauses,
             Runnable wake,
@@ -55,7 +56,7 @@ public record ApplicationStore(
 
     /** What the keys of the failed triggers begin with. */
     String failedPrefix() {
-        return JobKeys.failedOfTarget(target);
+        return JobKeys.failedOf(target);
     }
 
     /** Empty also for a name that no job can have. */
@@ -68,7 +69,7 @@ public record ApplicationStore(
     /** The key of a document. */
     String key(String prefix, String name) {
         checkName(name);
-        return prefix + target + name;
+        return prefix + target.text() + name;
     }
 
     /** What the keys of all jobs begin with. */
@@ -86,6 +87,6 @@ public record ApplicationStore(
     }
 
     KeyRange all(String prefix) {
-        return KeyRange.of(prefix + target);
+        return KeyRange.of(prefix + target.text());
     }
 }

@@ -1,6 +1,5 @@
 package dev.inlay.internal.job.control;
 
-import dev.inlay.internal.job.model.JobKeys;
 import dev.inlay.job.JobMethodStatus;
 import dev.inlay.job.JobRun;
 import dev.inlay.job.JobStatus;
@@ -41,8 +40,8 @@ final class JobQueries {
         return Mono.zip(
                         PausedNames.has(store, method),
                         Flux.just(
-                                        JobKeys.methodTarget(store.target(), method),
-                                        JobKeys.jobMethodTarget(store.target(), method))
+                                        store.target().taskMethod(method),
+                                        store.target().jobMethod(method))
                                 .concatMap(store.jobs()::countParked)
                                 .reduce(0L, Long::sum),
                         RunningJobs.alive(store)

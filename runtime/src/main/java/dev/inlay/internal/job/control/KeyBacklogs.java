@@ -1,6 +1,6 @@
 package dev.inlay.internal.job.control;
 
-import dev.inlay.internal.job.model.JobKeys;
+import dev.inlay.internal.job.model.QueueTarget;
 import dev.inlay.internal.job.model.TaskNames;
 import dev.inlay.internal.job.store.QueueNames;
 import java.util.List;
@@ -27,7 +27,7 @@ public record KeyBacklogs(List<Backlog> keys, boolean isComplete) {
 
     static Mono<KeyBacklogs> read(ApplicationStore store, Query query) {
         ApplicationStore.checkName(query.method());
-        String target = JobKeys.methodTarget(store.target(), query.method());
+        QueueTarget target = store.target().taskMethod(query.method());
         if (!query.key().isEmpty()) {
             return count(store, target, TaskNames.concurrencyKey(query.key()))
                     .map(waiting -> new KeyBacklogs(List.of(new Backlog(query.key(), waiting)), true));
@@ -41,8 +41,8 @@ public record KeyBacklogs(List<Backlog> keys, boolean isComplete) {
                         .map(backlogs -> new KeyBacklogs(backlogs, keys.size() <= MAX_KEYS)));
     }
 
-    private static Mono<Long> count(ApplicationStore store, String methodTarget, String storedKey) {
+    private static Mono<Long> count(ApplicationStore store, QueueTarget methodTarget, String storedKey) {
         return store.listing()
-                .count(QueueNames.parked(JobKeys.keyTarget(methodTarget, storedKey)), MethodSummary.MAX_BACKLOG);
+                .count(QueueNames.parked(methodTarget.asMethod().withKey(storedKey)), MethodSummary.MAX_BACKLOG);
     }
 }

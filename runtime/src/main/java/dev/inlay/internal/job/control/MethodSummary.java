@@ -1,6 +1,5 @@
 package dev.inlay.internal.job.control;
 
-import dev.inlay.internal.job.model.JobKeys;
 import dev.inlay.internal.job.store.JobStore;
 import dev.inlay.internal.job.store.QueuedJob;
 import dev.inlay.job.JobRun;
@@ -52,7 +51,7 @@ public record MethodSummary(
     static Mono<MethodSummary> read(ApplicationStore store, Query query) {
         String method = query.method();
         Mono<List<JobStore.Backlog>> backlogs = Flux.just(
-                        JobKeys.methodTarget(store.target(), method), JobKeys.jobMethodTarget(store.target(), method))
+                        store.target().taskMethod(method), store.target().jobMethod(method))
                 .concatMap(target -> store.jobs().backlog(target, MAX_BACKLOG))
                 .collectList();
         Mono<List<JobRun>> runs = JobQueries.runs(

@@ -1,6 +1,6 @@
 package dev.inlay.internal.job.control;
 
-import dev.inlay.internal.job.model.JobKeys;
+import dev.inlay.internal.job.model.QueueTarget;
 import dev.inlay.internal.job.model.JobNameTable;
 import dev.inlay.internal.job.model.ReservedJobs;
 import dev.inlay.internal.job.model.TaskNames;
@@ -96,10 +96,10 @@ final class StoredTasks {
     /** The queues in which due jobs wait for a method, without those of concurrency keys. */
     Flux<String> parkedQueues() {
         String ofApplication = QueueNames.parked(store.target());
-        return Flux.just(ofApplication, QueueNames.PARKED_FOR_METHOD + store.target())
+        return Flux.just(ofApplication, QueueNames.PARKED_FOR_METHOD + store.target().text())
                 .concatMap(listing::queues)
                 .concatMapIterable(queues -> queues)
-                .filter(queue -> filter.hasMethod(JobKeys.methodOf(QueueNames.targetOf(queue))))
+                .filter(queue -> filter.hasMethod(QueueNames.targetOf(queue).asMethod().name()))
                 .concatWithValues(ofApplication);
     }
 
@@ -112,9 +112,9 @@ final class StoredTasks {
     /** Each concurrency key has a queue, so only a sample of these tasks can be sorted. */
     private Flux<JobListing.Listed> waitingForKeys(boolean withData) {
         Flux<String> prefixes = filter.methods().isEmpty()
-                ? Flux.just(QueueNames.PARKED_FOR_KEY + store.target())
+                ? Flux.just(QueueNames.PARKED_FOR_KEY + store.target().text())
                 : Flux.fromIterable(filter.methods())
-                        .map(method -> QueueNames.ofKeys(JobKeys.methodTarget(store.target(), method)));
+                        .map(method -> QueueNames.ofKeys(store.target().taskMethod(method)));
         return prefixes.concatMap(prefix -> atMost(
                 JobListing.PAGE,
                 listing.inQueues(prefix, JobListing.PAGE + 1, withData).flatMapIterable(found -> found)));
@@ -295,7 +295,7 @@ final class StoredTasks {
     private boolean isOwn(JobListing.Listed job) {
         Trigger trigger = job.trigger();
         return trigger.key().startsWith(store.failedPrefix())
-                ? QueueNames.isFailed(job.queue()) || !JobKeys.isActorTarget(trigger.target())
+                ? QueueNames.isFailed(job.queue()) || !(trigger.target() instanceof QueueTarget.ActorType)
                 : trigger.key().equals(store.keyPrefix() + trigger.name()) && !ReservedJobs.contains(trigger.name());
     }
 

@@ -1,6 +1,6 @@
 package dev.inlay.internal.job.control;
 
-import dev.inlay.internal.job.model.JobKeys;
+import dev.inlay.internal.job.model.QueueTarget;
 import dev.inlay.internal.job.store.JobStore;
 import dev.inlay.internal.job.store.QueueNames;
 import dev.inlay.job.JobMethodStatus;
@@ -83,21 +83,21 @@ final class TaskCounter {
     private Flux<Counted> backlogs() {
         return tasks.parkedQueues()
                 .map(QueueNames::targetOf)
-                .concatWith(new TaskLookup(store).methods().map(method -> JobKeys.methodTarget(store.target(), method)))
+                .concatWith(new TaskLookup(store).methods().map(method -> store.target().taskMethod(method)))
                 .distinct()
                 .filter(target -> filter.hasMethod(methodOf(target)))
                 .concatMap(target -> parkedFor(target).map(count -> limited(new Counted(methodOf(target), count))));
     }
 
     /** The backlog of an application's target would include the concurrency keys of all its methods. */
-    private Mono<Long> parkedFor(String target) {
-        return JobKeys.isMethodTarget(target)
+    private Mono<Long> parkedFor(QueueTarget target) {
+        return target.isOfMethod()
                 ? store.jobs().backlog(target, MAX + 1).map(JobStore.Backlog::count)
                 : store.listing().count(QueueNames.parked(target), MAX + 1);
     }
 
-    private static String methodOf(String target) {
-        return JobKeys.isMethodTarget(target) ? JobKeys.methodOf(target) : JobMethodStatus.OTHER;
+    private static String methodOf(QueueTarget target) {
+        return target.isOfMethod() ? target.asMethod().name() : JobMethodStatus.OTHER;
     }
 
     private Counted limited(Counted counted) {

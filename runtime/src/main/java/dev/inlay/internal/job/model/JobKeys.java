@@ -22,9 +22,6 @@ public final class JobKeys {
     private static final String APP = "app";
     private static final String REMINDER = "actorreminder";
 
-    /** No name of a job has it. */
-    private static final String METHOD = "#";
-
     private static final int MAX_BYTES = 512;
 
     /** What the keys of all failed triggers start with. No job has such a key. */
@@ -89,12 +86,11 @@ public final class JobKeys {
         return failedOf(namespace) + appId + SEPARATOR;
     }
 
-    /** The same for the {@linkplain #appTarget target of an application}. */
-    public static String failedOfTarget(String appTarget) {
-        return FAILED + appTarget.substring(APP.length() + SEPARATOR.length());
+    public static String failedOf(QueueTarget.Application app) {
+        return failedOf(app.namespace(), app.appId());
     }
 
-    /** The inverse of {@link #failedOfTarget}. */
+    /** The inverse of {@link #failedOf(String, String)}, as the {@linkplain QueueTarget#text text of the application}. */
     public static String targetOfFailed(String prefix) {
         return APP + SEPARATOR + prefix.substring(FAILED.length());
     }
@@ -110,7 +106,7 @@ public final class JobKeys {
      * @throws IllegalArgumentException if the metadata has no target
      */
     public static String prefix(JobMetadata metadata) {
-        String target = target(metadata);
+        String target = target(metadata).text();
         String actor = metadata.getTarget().getActor().getId();
         return actor.isEmpty() ? target : target + actor + SEPARATOR;
     }
@@ -120,11 +116,11 @@ public final class JobKeys {
      *
      * @throws IllegalArgumentException if the metadata has no target
      */
-    public static String target(JobMetadata metadata) {
+    public static QueueTarget target(JobMetadata metadata) {
         return switch (metadata.getTarget().getTypeCase()) {
-            case JOB -> appTarget(metadata.getNamespace(), metadata.getAppId());
+            case JOB -> new QueueTarget.Application(metadata.getNamespace(), metadata.getAppId());
             case ACTOR ->
-                actorTarget(
+                new QueueTarget.ActorType(
                         metadata.getNamespace(), actorType(metadata.getTarget().getActor()));
             case TYPE_NOT_SET ->
                 throw new IllegalArgumentException("the metadata has no target (expected: a job or an actor)");
@@ -138,82 +134,9 @@ public final class JobKeys {
         return actor.getType();
     }
 
-    /** The target of an application's jobs. */
-    public static String appTarget(String namespace, String appId) {
-        return target(APP, namespace, appId);
-    }
-
-    /** The target of the jobs of a {@code @Durable} method. It is no part of their keys, because the methods of an application change. */
-    public static String methodTarget(String appTarget, String method) {
-        return appTarget + METHOD + method;
-    }
-
-    /** The same for a {@code @Job} method, whose jobs every release can run. */
-    public static String jobMethodTarget(String appTarget, String method) {
-        return methodTarget(appTarget, method) + METHOD;
-    }
-
-    public static boolean isJobMethodTarget(String target) {
-        return target.endsWith(METHOD);
-    }
-
-    public static boolean isMethodTarget(String target) {
-        return !isActorTarget(target) && target.contains(SEPARATOR + METHOD);
-    }
-
-    /**
-     * The target for which the due tasks of a method with one concurrency key are parked.
-     *
-     * @param key as {@link TaskNames#concurrencyKey} returns it; no characters give what all these targets of the method begin with
-     */
-    public static String keyTarget(String methodTarget, String key) {
-        return methodTarget + METHOD + key;
-    }
-
-    /** Stands for all {@linkplain #keyTarget targets of the keys} of a method. */
-    public static String anyKeyTarget(String methodTarget) {
-        return keyTarget(methodTarget, "*");
-    }
-
-    public static boolean isKeyTarget(String target) {
-        int last = target.lastIndexOf(METHOD);
-        return last >= 0 && !isJobMethodTarget(target) && isMethodTarget(target.substring(0, last));
-    }
-
-    /** The first argument of {@link #keyTarget}. Any other target is returned as it is. */
-    public static String withoutKey(String target) {
-        return isKeyTarget(target) ? target.substring(0, target.lastIndexOf(METHOD)) : target;
-    }
-
-    /** The first argument of {@link #methodTarget}. */
-    public static String appOf(String methodTarget) {
-        return methodTarget.substring(0, methodTarget.indexOf(SEPARATOR + METHOD) + SEPARATOR.length());
-    }
-
-    /** The second argument of {@link #methodTarget}. */
-    public static String methodOf(String methodTarget) {
-        return methodTarget.substring(appOf(methodTarget).length()).replace(METHOD, "");
-    }
-
-    /** The target of the reminders of an actor type. */
-    public static String actorTarget(String namespace, String type) {
-        return target(REMINDER, namespace, type);
-    }
-
-    private static String target(String kind, String namespace, String name) {
-        return kind + SEPARATOR + namespace + SEPARATOR + name + SEPARATOR;
-    }
-
-    /** Whether a target belongs to an actor type. */
-    public static boolean isActorTarget(String target) {
-        return target.startsWith(REMINDER + SEPARATOR);
-    }
-
-    /** The app id or the actor type of a target. */
-    public static String nameOf(String target) {
-        int namespace = target.indexOf(SEPARATOR) + SEPARATOR.length();
-        int name = target.indexOf(SEPARATOR, namespace) + SEPARATOR.length();
-        return target.substring(name, target.length() - SEPARATOR.length());
+    /** Whether a key, or the prefix of keys, belongs to a reminder. */
+    public static boolean isOfReminder(String key) {
+        return key.startsWith(REMINDER + SEPARATOR);
     }
 
     /** The prefixes of all jobs. */

@@ -24,7 +24,7 @@ public record KeyRange(String from, String to) {
     public static List<KeyRange> withoutTasks(String prefix) {
         KeyRange all = of(prefix);
         String tasks = prefix + TaskNames.PREFIX;
-        return JobKeys.isActorTarget(prefix) ? List.of(all) : List.of(new KeyRange(prefix, tasks), all.after(tasks));
+        return JobKeys.isOfReminder(prefix) ? List.of(all) : List.of(new KeyRange(prefix, tasks), all.after(tasks));
     }
 
     public static KeyRange of(String prefix) {

@@ -10,18 +10,18 @@ import org.jspecify.annotations.Nullable;
  *
  * @param key see {@link JobKeys}
  * @param generation differs for each registration of a key: what happens to a trigger of a replaced job has no effect
- * @param target the part of the key that says which applications accept it, or the {@linkplain JobKeys#methodTarget target of its method}
+ * @param target its application, its actor type or its method
  * @param job the job without its data
  * @param dataBytes the size of its data, which stay in the database until they are sent
  */
-public record Trigger(String key, long generation, String target, Progress progress, NamedJob job, int dataBytes) {
+public record Trigger(String key, long generation, QueueTarget target, Progress progress, NamedJob job, int dataBytes) {
 
     /** The objects of a claimed trigger, apart from their texts. */
     private static final int OVERHEAD = 600;
 
     /** The memory that this needs. */
     public long bytes() {
-        return (long) OVERHEAD + key.length() + target.length() + job.getSerializedSize();
+        return (long) OVERHEAD + key.length() + target.text().length() + job.getSerializedSize();
     }
 
     /** The name that concurrency limits refer to; empty if there is none. */
@@ -32,21 +32,26 @@ public record Trigger(String key, long generation, String target, Progress progr
     /** Whether it is a task that has its method's target, and waits for the other tasks with its concurrency key. */
     public boolean isLimitedByKey() {
         return !concurrencyKey().isEmpty()
-                && JobKeys.isMethodTarget(target)
+                && target.isOfMethod()
                 && TaskNames.methodOf(name()) != null
                 && TaskNames.isConcurrencyKey(concurrencyKey());
     }
 
     /** The target for which it is parked. */
-    public String queueTarget() {
-        return isLimitedByKey() ? JobKeys.keyTarget(target, concurrencyKey()) : target;
+    public QueueTarget queueTarget() {
+        return isLimitedByKey() ? target.asMethod().withKey(concurrencyKey()) : target;
     }
 
     public boolean isRepeating() {
         return !schedule().isEmpty();
     }
 
-    public Trigger withTarget(String other) {
+    /** The application of a job that is no reminder. */
+    public QueueTarget.Application application() {
+        return (QueueTarget.Application) JobKeys.target(job.getMetadata());
+    }
+
+    public Trigger withTarget(QueueTarget other) {
         return new Trigger(key, generation, other, progress, job, dataBytes);
     }
 

@@ -1,5 +1,6 @@
 package dev.inlay.internal.job.scheduler;
 
+import dev.inlay.internal.job.model.QueueTarget;
 import dev.inlay.internal.job.model.JobKeys;
 import dev.inlay.internal.job.model.JobTimes;
 import dev.inlay.internal.job.model.MethodOffer;
@@ -39,10 +40,10 @@ public class EmbeddedTriggers {
         public void finished(TriggerDelivery delivery, boolean succeeded, Duration latency) {}
 
         @Override
-        public void undelivered(String target) {}
+        public void undelivered(QueueTarget target) {}
 
         @Override
-        public void throttled(String target, String concurrencyKey) {}
+        public void throttled(QueueTarget target, String concurrencyKey) {}
     }
 
     private final TriggerLoop loop;
@@ -73,7 +74,7 @@ public class EmbeddedTriggers {
     }
 
     /** Triggers for other targets are parked. */
-    final void accept(Set<String> targets, String appTarget, List<MethodOffer> methods) {
+    final void accept(Set<QueueTarget> targets, QueueTarget.Application appTarget, List<MethodOffer> methods) {
         List<Limit> limits = targets.stream()
                 .map(target -> new Limit(target, "", MAX_RUNNING, false))
                 .toList();

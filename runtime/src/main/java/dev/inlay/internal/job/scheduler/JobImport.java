@@ -1,5 +1,6 @@
 package dev.inlay.internal.job.scheduler;
 
+import dev.inlay.internal.job.model.QueueTarget;
 import dev.inlay.internal.job.model.EnvelopeCodec;
 import com.google.protobuf.Any;
 import dev.inlay.component.AppIdentity;
@@ -75,7 +76,7 @@ public record JobImport(JobStore store, AppIdentity app) {
             return store.create(trigger, false, data, false).then();
         }
         Trigger retry = asRetry(trigger, failure);
-        Trigger ofMethod = retry.withTarget(JobKeys.methodTarget(retry.target(), failure.method()));
+        Trigger ofMethod = retry.target() instanceof QueueTarget.Application owner ? retry.withTarget(owner.taskMethod(failure.method())) : retry;
         return failure.isRetried()
                 ? store.create(retry, false, data, true).then()
                 : store.create(retry, true, data, true)

@@ -1,5 +1,6 @@
 package dev.inlay.internal.job.scheduler;
 
+import dev.inlay.internal.job.model.QueueTarget;
 import dev.inlay.component.AppIdentity;
 import dev.inlay.internal.app.JobMessages;
 import dev.inlay.internal.job.control.ApplicationStore;
@@ -128,8 +129,8 @@ public abstract class StoreJobScheduler implements JobScheduler, MethodOffer.Rec
         }
     }
 
-    private String appTarget() {
-        return JobKeys.appTarget(app.namespaceOrDefault(), app.appId());
+    private QueueTarget.Application appTarget() {
+        return new QueueTarget.Application(app.namespaceOrDefault(), app.appId());
     }
 
     @Override
@@ -161,12 +162,12 @@ public abstract class StoreJobScheduler implements JobScheduler, MethodOffer.Rec
                 request));
     }
 
-    private Set<String> targets() {
-        Set<String> targets = new HashSet<>();
+    private Set<QueueTarget> targets() {
+        Set<QueueTarget> targets = new HashSet<>();
         if (handlers.acceptsJobs()) {
             targets.add(appTarget());
         }
-        handlers.actorTypes().forEach(type -> targets.add(JobKeys.actorTarget(app.namespaceOrDefault(), type)));
+        handlers.actorTypes().forEach(type -> targets.add(new QueueTarget.ActorType(app.namespaceOrDefault(), type)));
         return targets;
     }
 

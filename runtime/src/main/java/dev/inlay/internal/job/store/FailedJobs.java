@@ -86,8 +86,8 @@ public final class FailedJobs {
 
     /** Whose failure it is. A job that is no task names its method only in the target that it has while it is delivered. */
     public static String methodOf(Trigger trigger) {
-        return JobKeys.isMethodTarget(trigger.target())
-                ? JobKeys.methodOf(trigger.target())
+        return trigger.target().isOfMethod()
+                ? trigger.target().asMethod().name()
                 : methodOf(trigger.jobKey());
     }
 

@@ -1,5 +1,6 @@
 package dev.inlay.internal.job.store;
 
+import dev.inlay.internal.job.model.QueueTarget;
 import dev.inlay.internal.job.model.JobKeys;
 import dev.inlay.internal.schedule.TriggerLog;
 import java.time.Duration;
@@ -27,7 +28,7 @@ public final class FailureGrowth {
             warned.put(queue, now);
             TriggerLog.manyFailed(
                     QueueNames.methodOfFailed(queue),
-                    JobKeys.nameOf(JobKeys.targetOfFailed(QueueNames.prefixOfFailed(queue))),
+                    QueueTarget.parse(JobKeys.targetOfFailed(QueueNames.prefixOfFailed(queue))).owner(),
                     count);
         }
     }

@@ -1,9 +1,9 @@
 package dev.inlay.internal.job.store;
 
+import dev.inlay.internal.job.model.QueueTarget;
 import com.google.protobuf.Any;
 import dev.inlay.internal.app.JobMessages;
 import dev.inlay.internal.job.model.DocumentStore;
-import dev.inlay.internal.job.model.JobKeys;
 import dev.inlay.internal.job.model.KeyRange;
 import dev.inlay.internal.job.model.TaskTable;
 import dev.inlay.internal.job.model.Trigger;
@@ -135,17 +135,17 @@ public interface JobStore {
     Mono<List<Trigger>> scan(String after, int limit);
 
     /** Claims parked triggers of a target, oldest first. */
-    Mono<List<Trigger>> claimParked(String target, int limit);
+    Mono<List<Trigger>> claimParked(QueueTarget target, int limit);
 
-    /** The targets of parked triggers. Those of the concurrency keys of a method count as one, {@link JobKeys#anyKeyTarget}. */
-    Mono<List<String>> parkedTargets();
+    /** The targets of parked triggers. Those of the concurrency keys of a method count as one, {@link QueueTarget.Method#withAnyKey}. */
+    Mono<List<QueueTarget>> parkedTargets();
 
     /**
      * The first concurrency keys for which tasks of a method are parked, in a fixed order. The cost does not grow with the number of tasks.
      *
      * @param after only the keys that follow this one; no characters for all
      */
-    Mono<List<String>> parkedKeys(String methodTarget, String after, int limit);
+    Mono<List<String>> parkedKeys(QueueTarget methodTarget, String after, int limit);
 
     /** Returns a claimed trigger until it is claimed for its {@linkplain Trigger#queueTarget target}. */
     Mono<Void> park(Trigger trigger);
@@ -192,7 +192,7 @@ public interface JobStore {
     Mono<Boolean> exchange(QueuedJob found, Trigger other, Any data);
 
     /** How many triggers are parked for a target, and for its concurrency keys. */
-    Mono<Long> countParked(String target);
+    Mono<Long> countParked(QueueTarget target);
 
     /**
      * The triggers that are parked for a target, and for its concurrency keys.
@@ -208,7 +208,7 @@ public interface JobStore {
     }
 
     /** Counts at most so many triggers, so that the cost does not grow with the backlog. */
-    Mono<Backlog> backlog(String target, int limit);
+    Mono<Backlog> backlog(QueueTarget target, int limit);
 
     DocumentStore documents();
 

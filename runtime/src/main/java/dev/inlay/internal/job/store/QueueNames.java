@@ -1,5 +1,6 @@
 package dev.inlay.internal.job.store;
 
+import dev.inlay.internal.job.model.QueueTarget;
 import dev.inlay.internal.job.model.JobKeys;
 import java.util.regex.Pattern;
 
@@ -34,24 +35,25 @@ public final class QueueNames {
     private QueueNames() {}
 
     /** The queue of the triggers that are parked for a target. */
-    public static String parked(String target) {
-        if (JobKeys.isKeyTarget(target)) {
-            return PARKED_FOR_KEY + target;
-        }
-        return (JobKeys.isJobMethodTarget(target) ? PARKED_FOR_METHOD : PARKED) + target;
+    public static String parked(QueueTarget target) {
+        return switch (target) {
+            case QueueTarget.Key _ -> PARKED_FOR_KEY + target.text();
+            case QueueTarget.Method method when method.isJob() -> PARKED_FOR_METHOD + target.text();
+            default -> PARKED + target.text();
+        };
     }
 
     /** What the queues of the concurrency keys of a method begin with. A key follows. */
-    public static String ofKeys(String methodTarget) {
-        return PARKED_FOR_KEY + JobKeys.keyTarget(methodTarget, "");
+    public static String ofKeys(QueueTarget method) {
+        return PARKED_FOR_KEY + QueueTarget.Key.prefixOf(method);
     }
 
     /** The inverse of {@link #parked}. */
-    public static String targetOf(String queue) {
-        if (queue.startsWith(PARKED_FOR_KEY)) {
-            return queue.substring(PARKED_FOR_KEY.length());
-        }
-        return queue.substring((queue.startsWith(PARKED) ? PARKED : PARKED_FOR_METHOD).length());
+    public static QueueTarget targetOf(String queue) {
+        String prefix = queue.startsWith(PARKED_FOR_KEY)
+                ? PARKED_FOR_KEY
+                : queue.startsWith(PARKED) ? PARKED : PARKED_FOR_METHOD;
+        return QueueTarget.parse(queue.substring(prefix.length()));
     }
 
     public static QueuedJob.Place placeOf(String queue) {

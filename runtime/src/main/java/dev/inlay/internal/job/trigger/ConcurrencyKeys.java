@@ -1,8 +1,8 @@
 package dev.inlay.internal.job.trigger;
 
+import dev.inlay.internal.job.model.QueueTarget;
 import dev.inlay.internal.concurrent.Limiter;
 import dev.inlay.internal.concurrent.QueueLimit;
-import dev.inlay.internal.job.model.JobKeys;
 import dev.inlay.internal.job.model.SchedulerDocuments;
 import dev.inlay.internal.job.model.Trigger;
 import dev.inlay.internal.job.store.JobStore;
@@ -32,7 +32,7 @@ final class ConcurrencyKeys {
     private final JobStore store;
     private final TriggerDispatcher dispatcher;
     private final UnreadableDocuments unreadable;
-    private final Map<String, Method> methods = new HashMap<>();
+    private final Map<QueueTarget, Method> methods = new HashMap<>();
 
     /** One at a time, so that a release never overwrites a later reservation. */
     private final Limiter writes;
@@ -48,7 +48,7 @@ final class ConcurrencyKeys {
 
     private static final class Method {
 
-        private final String target;
+        private final QueueTarget target;
         private volatile String lastKey = "";
 
         /** How many keys had tasks on any replica when the document was last read. */
@@ -60,7 +60,7 @@ final class ConcurrencyKeys {
         private volatile boolean isReleasing;
         private boolean isClaiming;
 
-        Method(String target) {
+        Method(QueueTarget target) {
             this.target = target;
         }
     }
@@ -86,7 +86,7 @@ final class ConcurrencyKeys {
     }
 
     /** The result can be subscribed to again after a failure. {@link #claimEnded} must follow. */
-    Mono<Claimed> claim(String target, int limit, int limitPerKey) {
+    Mono<Claimed> claim(QueueTarget target, int limit, int limitPerKey) {
         Method method = methods.computeIfAbsent(target, Method::new);
         method.isClaiming = true;
         Map<String, Integer> own = dispatcher.claimedByKey(target);
@@ -104,7 +104,7 @@ final class ConcurrencyKeys {
         // Without an answer, no task of another method would be claimed either.
         return unreadable.recover(
                 claim,
-                () -> "The tasks of '" + JobKeys.methodOf(target) + "' wait until their concurrency keys can be read",
+                () -> "The tasks of '" + target.asMethod().name() + "' wait until their concurrency keys can be read",
                 error -> Mono.just(new Claimed(List.of(), self, false)));
     }
 
@@ -124,7 +124,7 @@ final class ConcurrencyKeys {
         method.lastKey = turns.last();
         return Flux.fromIterable(turns.granted().entrySet())
                 .flatMapSequentialDelayError(
-                        key -> store.claimParked(JobKeys.keyTarget(method.target, key.getKey()), key.getValue()),
+                        key -> store.claimParked(method.target.asMethod().withKey(key.getKey()), key.getValue()),
                         DueClaims.BATCH,
                         1)
                 .concatMapIterable(triggers -> triggers)
@@ -146,7 +146,7 @@ final class ConcurrencyKeys {
     }
 
     /** After the dispatcher has got the triggers. */
-    void claimEnded(String target, Claimed claimed) {
+    void claimEnded(QueueTarget target, Claimed claimed) {
         Method method = Objects.requireNonNull(methods.get(target));
         method.isClaiming = false;
         if (!claimed.mayHaveMore() && !method.reserved.equals(dispatcher.claimedByKey(target))) {
@@ -177,7 +177,7 @@ final class ConcurrencyKeys {
         if (store.isLocal()) {
             return Mono.fromSupplier(() -> choose.apply(own));
         }
-        String key = SchedulerDocuments.KEYS + method.target;
+        String key = SchedulerDocuments.KEYS + method.target.text();
         Mono<KeyTurns> attempt = store.documents()
                 .get(key)
                 .defaultIfEmpty("")

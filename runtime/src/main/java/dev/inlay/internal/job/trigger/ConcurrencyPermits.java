@@ -1,6 +1,6 @@
 package dev.inlay.internal.job.trigger;
 
-import dev.inlay.internal.job.model.JobKeys;
+import dev.inlay.internal.job.model.QueueTarget;
 import dev.inlay.internal.job.model.SchedulerDocuments;
 import dev.inlay.internal.job.store.JobStore;
 import dev.inlay.internal.job.store.StoreException;
@@ -28,7 +28,7 @@ final class ConcurrencyPermits {
     private final JobStore store;
     private final LoopThread thread;
     private final UnreadableDocuments unreadable;
-    private final Map<String, Share> shares = new HashMap<>();
+    private final Map<QueueTarget, Share> shares = new HashMap<>();
 
     /** For runs that were found with permits, how many renewals have not listed them since. */
     private final Map<Long, Integer> missing = new ConcurrentHashMap<>();
@@ -71,18 +71,18 @@ final class ConcurrencyPermits {
         shares.clear();
     }
 
-    int held(String target) {
+    int held(QueueTarget target) {
         Share share = shares.get(target);
         return share == null ? 0 : share.held;
     }
 
     /** Whether permits are held or asked for. */
-    boolean has(String target) {
+    boolean has(QueueTarget target) {
         return shares.containsKey(target);
     }
 
     /** @param changed is called after a write, and must call this method again */
-    void want(String target, int wanted, int limit, Runnable changed) {
+    void want(QueueTarget target, int wanted, int limit, Runnable changed) {
         if (wanted == 0 && !has(target)) {
             return;
         }
@@ -95,8 +95,8 @@ final class ConcurrencyPermits {
             share.asked = wanted;
             // The retries let the method run again once its document is replaced or deleted.
             Mono<Integer> write = unreadable.recover(
-                    write(SchedulerDocuments.PERMITS + target, self, wanted, limit),
-                    () -> "The runs of '" + JobKeys.methodOf(target)
+                    write(SchedulerDocuments.PERMITS + target.text(), self, wanted, limit),
+                    () -> "The runs of '" + target.asMethod().name()
                             + "' wait until their concurrency permits can be read",
                     error -> Mono.error(new StoreException(error, false)));
             thread.read(write, granted -> {

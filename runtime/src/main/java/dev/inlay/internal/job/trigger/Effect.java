@@ -1,5 +1,6 @@
 package dev.inlay.internal.job.trigger;
 
+import dev.inlay.internal.job.model.QueueTarget;
 import dev.inlay.internal.job.model.Trigger;
 import dev.inlay.internal.schedule.TriggerOutcome;
 
@@ -16,12 +17,12 @@ public sealed interface Effect {
     record Park(Trigger trigger) implements Effect {}
 
     /** Claim parked triggers of a target, which can be delivered now. */
-    record ClaimParked(String target) implements Effect {}
+    record ClaimParked(QueueTarget target) implements Effect {}
 
     /**
      * Count a trigger that a concurrency limit delays.
      *
      * @param concurrencyKey empty for the limit of the whole target
      */
-    record Throttled(String target, String concurrencyKey) implements Effect {}
+    record Throttled(QueueTarget target, String concurrencyKey) implements Effect {}
 }

@@ -1,6 +1,6 @@
 package dev.inlay.internal.job.trigger;
 
-import dev.inlay.internal.job.model.JobKeys;
+import dev.inlay.internal.job.model.QueueTarget;
 import dev.inlay.internal.job.model.JobNameTable;
 import dev.inlay.internal.job.model.MethodOffer;
 import dev.inlay.internal.job.model.TaskNames;
@@ -25,11 +25,11 @@ final class MethodQueues {
     private final Pauses pauses;
     private final ConcurrencyPermits permits;
     private final TimeSource time;
-    private final Consumer<String> claim;
-    private final Map<String, MethodQueue> queues = new HashMap<>();
+    private final Consumer<QueueTarget> claim;
+    private final Map<QueueTarget, MethodQueue> queues = new HashMap<>();
 
     /** By the target of an application, the targets of its jobs. */
-    private volatile Map<String, JobNameTable<String>> routes = Map.of();
+    private volatile Map<QueueTarget, JobNameTable<QueueTarget>> routes = Map.of();
 
     /** @param claim asks for a claim for a target, which calls {@link #beginClaim} in its turn */
     MethodQueues(
@@ -37,7 +37,7 @@ final class MethodQueues {
             Pauses pauses,
             ConcurrencyPermits permits,
             TimeSource time,
-            Consumer<String> claim) {
+            Consumer<QueueTarget> claim) {
         this.dispatcher = dispatcher;
         this.pauses = pauses;
         this.permits = permits;
@@ -46,14 +46,14 @@ final class MethodQueues {
     }
 
     void streamsChanged() {
-        Map<String, List<MethodOffer>> offers = new HashMap<>();
-        Map<String, JobNameTable<String>> next = new HashMap<>();
+        Map<QueueTarget, List<MethodOffer>> offers = new HashMap<>();
+        Map<QueueTarget, JobNameTable<QueueTarget>> next = new HashMap<>();
         for (TriggerSubscription subscription : dispatcher.subscriptions()) {
             subscription.methods().forEach((target, offer) -> {
                 offers.computeIfAbsent(target, absent -> new ArrayList<>()).add(offer);
                 queues.computeIfAbsent(target, absent -> new MethodQueue());
-                JobNameTable<String> ofApp =
-                        next.computeIfAbsent(JobKeys.appOf(target), absent -> new JobNameTable<>());
+                JobNameTable<QueueTarget> ofApp =
+                        next.computeIfAbsent(target.asMethod().app(), absent -> new JobNameTable<>());
                 offer.jobs().forEach(pattern -> ofApp.putForPattern(pattern, target));
             });
         }
@@ -64,21 +64,21 @@ final class MethodQueues {
 
     /** The trigger with the target of its method, or unchanged if it has none. */
     Trigger route(Trigger trigger) {
-        if (JobKeys.isActorTarget(trigger.target())) {
+        if (trigger.target() instanceof QueueTarget.ActorType) {
             return trigger;
         }
-        String app = JobKeys.target(trigger.job().getMetadata());
+        QueueTarget.Application app = trigger.application();
         String ofTask = TaskNames.methodOf(trigger.job().getName());
         if (ofTask != null) {
-            return trigger.withTarget(JobKeys.methodTarget(app, ofTask));
+            return trigger.withTarget(app.taskMethod(ofTask));
         }
-        JobNameTable<String> ofApp = routes.get(app);
-        String target = ofApp == null ? null : ofApp.get(trigger.job().getName());
+        JobNameTable<QueueTarget> ofApp = routes.get(app);
+        QueueTarget target = ofApp == null ? null : ofApp.get(trigger.job().getName());
         return trigger.withTarget(target == null ? app : target);
     }
 
     /** Whether a connected instance has the method, even if it does not run its jobs. */
-    boolean isOffered(String target) {
+    boolean isOffered(QueueTarget target) {
         MethodQueue queue = queues.get(target);
         return queue != null && queue.isOffered();
     }
@@ -88,7 +88,7 @@ final class MethodQueues {
      *
      * @param isFromQueue whether it was claimed from the queue of this method. Others must not overtake that queue
      */
-    boolean admits(String target, boolean isFromQueue) {
+    boolean admits(QueueTarget target, boolean isFromQueue) {
         MethodQueue queue = queues.get(target);
         if (queue == null || pauses.hasMethod(target)) {
             return false;
@@ -99,29 +99,29 @@ final class MethodQueues {
                 : !queue.hasBacklog() && room(target, queue) > 0;
     }
 
-    boolean hasCapacity(String target) {
+    boolean hasCapacity(QueueTarget target) {
         MethodQueue queue = queues.get(target);
         return queue != null && queue.capacity() > 0;
     }
 
-    private int room(String target, MethodQueue queue) {
+    private int room(QueueTarget target, MethodQueue queue) {
         int window = pauses.hasMethod(target) || !dispatcher.accepts(target) ? 0 : queue.window(time.nanoTime());
         int limit = queue.concurrency() == 0 ? window : Math.min(window, permits.held(target));
         return limit - inUse(target, queue);
     }
 
-    private int inUse(String target, MethodQueue queue) {
+    private int inUse(QueueTarget target, MethodQueue queue) {
         return dispatcher.claimed(target) + queue.claiming();
     }
 
     /** @param parkedFor the target of a method, or of one of its concurrency keys */
-    void backlogGrew(String parkedFor) {
-        String target = JobKeys.withoutKey(parkedFor);
+    void backlogGrew(QueueTarget parkedFor) {
+        QueueTarget target = parkedFor.withoutKey();
         MethodQueue queue = queues.get(target);
         if (queue == null) {
             return;
         }
-        if (JobKeys.isKeyTarget(parkedFor)) {
+        if (parkedFor instanceof QueueTarget.Key) {
             queue.keysChanged();
         } else {
             queue.backlogGrew();
@@ -137,13 +137,13 @@ final class MethodQueues {
     }
 
     /** The limit for each concurrency key if the claim that has begun is for tasks with one, and otherwise 0. */
-    int limitPerKeyOfClaim(String target) {
+    int limitPerKeyOfClaim(QueueTarget target) {
         MethodQueue queue = queues.get(target);
         return queue != null && queue.claimsByKey() ? queue.concurrencyPerKey() : 0;
     }
 
     /** Returns how many triggers to claim. Unless that is 0, {@link #endClaim} must follow. */
-    int beginClaim(String target) {
+    int beginClaim(QueueTarget target) {
         MethodQueue queue = queues.get(target);
         int limit = queue == null || !queue.hasBacklog() ? 0 : Math.min(DueClaims.BATCH, room(target, queue));
         if (queue == null || limit <= 0) {
@@ -153,14 +153,14 @@ final class MethodQueues {
         return limit;
     }
 
-    void endClaim(String target, int count) {
+    void endClaim(QueueTarget target, int count) {
         MethodQueue queue = queues.get(target);
         if (queue != null) {
             queue.claimEnded(count);
         }
     }
 
-    void runEnded(String target, TriggerOutcome outcome) {
+    void runEnded(QueueTarget target, TriggerOutcome outcome) {
         MethodQueue queue = queues.get(target);
         if (queue != null) {
             queue.runEnded(outcome, time.nanoTime());
@@ -169,7 +169,7 @@ final class MethodQueues {
     }
 
     /** Takes or returns permits, and claims what there is room for. */
-    void refill(String target) {
+    void refill(QueueTarget target) {
         MethodQueue queue = queues.get(target);
         if (queue == null) {
             return;

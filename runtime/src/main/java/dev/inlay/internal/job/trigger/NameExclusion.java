@@ -1,6 +1,5 @@
 package dev.inlay.internal.job.trigger;
 
-import dev.inlay.internal.job.model.JobKeys;
 import dev.inlay.internal.job.model.KeyRange;
 import dev.inlay.internal.job.model.SchedulerDocuments;
 import dev.inlay.internal.job.model.TaskNames;
@@ -80,14 +79,14 @@ final class NameExclusion {
 
     /** An actor runs its reminders in turn, and a task without a key has a name of its own. */
     private static boolean appliesTo(Trigger trigger) {
-        return JobKeys.isMethodTarget(trigger.target())
+        return trigger.target().isOfMethod()
                 && (TaskNames.methodOf(trigger.name()) == null || TaskNames.hasKey(trigger.name()));
     }
 
     /** A hash, so that the document stays small. */
     private static String nameOf(TriggerDelivery delivery) {
         Trigger trigger = delivery.trigger();
-        return Sha256.hex(JobKeys.appOf(trigger.target()) + trigger.name()).substring(0, 16);
+        return Sha256.hex(trigger.target().asMethod().app().text() + trigger.name()).substring(0, 16);
     }
 
     /** Returns true if the delivery needs no exclusion. Otherwise it is sent or deferred later. */

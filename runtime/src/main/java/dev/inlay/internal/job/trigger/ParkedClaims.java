@@ -1,6 +1,7 @@
 package dev.inlay.internal.job.trigger;
 
-import dev.inlay.internal.job.model.JobKeys;
+import org.jspecify.annotations.Nullable;
+import dev.inlay.internal.job.model.QueueTarget;
 import dev.inlay.internal.job.model.Trigger;
 import dev.inlay.internal.job.store.JobStore;
 import java.util.HashSet;
@@ -20,9 +21,9 @@ final class ParkedClaims {
     private final MethodQueues methods;
     private final ConcurrencyKeys keys;
     private final RemovedMethods removed;
-    private final BiConsumer<List<Trigger>, String> dispatch;
-    private final Set<String> rerouted = new HashSet<>();
-    private final Set<String> targets = new LinkedHashSet<>();
+    private final BiConsumer<List<Trigger>, @Nullable QueueTarget> dispatch;
+    private final Set<QueueTarget> rerouted = new HashSet<>();
+    private final Set<QueueTarget> targets = new LinkedHashSet<>();
     private boolean isClaiming;
     private boolean isPolling;
 
@@ -36,7 +37,7 @@ final class ParkedClaims {
             MethodQueues methods,
             ConcurrencyKeys keys,
             RemovedMethods removed,
-            BiConsumer<List<Trigger>, String> dispatch) {
+            BiConsumer<List<Trigger>, @Nullable QueueTarget> dispatch) {
         this.methods = methods;
         this.keys = keys;
         this.removed = removed;
@@ -66,12 +67,12 @@ final class ParkedClaims {
                         error -> LoopThread.LOG.debug("Parked triggers cannot be read, trying again", error));
     }
 
-    private void polled(List<String> found) {
+    private void polled(List<QueueTarget> found) {
         found.forEach(this::claimIfAccepted);
         removed.check(
                 found.stream()
-                        .filter(JobKeys::isMethodTarget)
-                        .map(JobKeys::withoutKey)
+                        .filter(QueueTarget::isOfMethod)
+                        .map(QueueTarget::withoutKey)
                         .distinct()
                         .toList(),
                 target -> {
@@ -80,15 +81,15 @@ final class ParkedClaims {
                 });
     }
 
-    void claimIfAccepted(String target) {
-        if (JobKeys.isMethodTarget(target)) {
+    void claimIfAccepted(QueueTarget target) {
+        if (target.isOfMethod()) {
             methods.backlogGrew(target);
         } else if (dispatcher.accepts(target)) {
             claim(target);
         }
     }
 
-    void claim(String target) {
+    void claim(QueueTarget target) {
         targets.add(target);
         claimNext();
     }
@@ -96,9 +97,9 @@ final class ParkedClaims {
     /** Must be called again after the start, and after a search for lost claims. */
     void claimNext() {
         while (!isClaiming && !lostClaims.isUnsettled() && alarm.isRunning() && !targets.isEmpty()) {
-            String target = targets.iterator().next();
+            QueueTarget target = targets.iterator().next();
             targets.remove(target);
-            boolean isMetered = JobKeys.isMethodTarget(target) && !rerouted.remove(target);
+            boolean isMetered = target.isOfMethod() && !rerouted.remove(target);
             int limit = isMetered ? methods.beginClaim(target) : DueClaims.BATCH;
             int limitPerKey = isMetered && limit > 0 ? methods.limitPerKeyOfClaim(target) : 0;
             if (limitPerKey > 0) {
@@ -110,7 +111,7 @@ final class ParkedClaims {
     }
 
     /** @param isMetered whether {@link MethodQueues} has chosen the limit */
-    private void claimBatch(String target, int limit, boolean isMetered) {
+    private void claimBatch(QueueTarget target, int limit, boolean isMetered) {
         isClaiming = true;
         thread.read(store.claimParked(target, limit).doOnError(lostClaims::check), triggers -> {
             if (isMetered) {
@@ -126,13 +127,13 @@ final class ParkedClaims {
         });
     }
 
-    private void claimByKey(String target, int limit, int limitPerKey) {
+    private void claimByKey(QueueTarget target, int limit, int limitPerKey) {
         isClaiming = true;
         // After a failure, the claims for some of the keys may have succeeded.
         thread.read(keys.claim(target, limit, limitPerKey).doOnError(error -> lostClaims.suspect()), claimed -> {
             methods.endClaim(target, claimed.triggers().size());
-            String anyKey = JobKeys.anyKeyTarget(target);
-            dispatch.accept(claimed.triggers(), keys.isValid(claimed) ? anyKey : "");
+            QueueTarget anyKey = target.asMethod().withAnyKey();
+            dispatch.accept(claimed.triggers(), keys.isValid(claimed) ? anyKey : null);
             keys.claimEnded(target, claimed);
             if (claimed.mayHaveMore()) {
                 methods.backlogGrew(anyKey);

@@ -1,5 +1,6 @@
 package dev.inlay.internal.job.trigger;
 
+import dev.inlay.internal.job.model.QueueTarget;
 import dev.inlay.internal.concurrent.Limiter;
 import dev.inlay.internal.concurrent.QueueLimit;
 import dev.inlay.internal.job.model.DocumentStore;
@@ -44,9 +45,9 @@ final class Pauses {
         return version != null;
     }
 
-    boolean hasMethod(String target) {
+    boolean hasMethod(QueueTarget target) {
         return !keys.isEmpty()
-                && keys.contains(SchedulerDocuments.PAUSED + JobKeys.appOf(target) + JobKeys.methodOf(target));
+                && keys.contains(SchedulerDocuments.PAUSED + target.asMethod().app().text() + target.asMethod().name());
     }
 
     /** Whether the job itself is paused. The retry of a failed trigger is not that job. */
@@ -54,7 +55,7 @@ final class Pauses {
         return !keys.isEmpty()
                 && !JobKeys.isFailed(trigger.key())
                 && keys.contains(SchedulerDocuments.PAUSED
-                        + JobKeys.target(trigger.job().getMetadata())
+                        + JobKeys.target(trigger.job().getMetadata()).text()
                         + trigger.job().getName());
     }
 

@@ -1,7 +1,7 @@
 package dev.inlay.internal.job.trigger;
 
+import dev.inlay.internal.job.model.QueueTarget;
 import dev.inlay.internal.concurrent.RateLimit;
-import dev.inlay.internal.job.model.JobKeys;
 import dev.inlay.internal.job.model.SchedulerDocuments;
 import dev.inlay.internal.job.model.TaskNames;
 import dev.inlay.internal.job.model.Trigger;
@@ -33,7 +33,7 @@ final class RemovedMethods {
     private final TimeSource time;
     private final RateLimit warnings;
     private final RateLimit workerWarnings;
-    private final Map<String, Instant> nextChecks = new HashMap<>();
+    private final Map<QueueTarget, Instant> nextChecks = new HashMap<>();
     private boolean isOnlyReplica;
 
     RemovedMethods(
@@ -55,24 +55,24 @@ final class RemovedMethods {
      * @param backlogs the targets of the methods that have parked triggers
      * @param reroute claims some triggers of a method that is gone
      */
-    void check(List<String> backlogs, Consumer<String> reroute) {
+    void check(List<QueueTarget> backlogs, Consumer<QueueTarget> reroute) {
         Instant now = time.now();
         nextChecks.keySet().retainAll(Set.copyOf(backlogs));
-        for (String target : backlogs) {
+        for (QueueTarget target : backlogs) {
             boolean isOffered = methods.isOffered(target);
             if (now.isBefore(
                     nextChecks.computeIfAbsent(target, first -> now.plus(isOffered ? RENEWAL_INTERVAL : TIMEOUT)))) {
                 continue;
             }
             nextChecks.put(target, now.plus(RENEWAL_INTERVAL));
-            String key = SchedulerDocuments.SEEN + target;
+            String key = SchedulerDocuments.SEEN + target.text();
             if (isOffered) {
                 warnWithoutWorker(target);
                 store.documents()
                         .write(key, null, now.toString(), now.plus(TIMEOUT))
                         .onErrorComplete()
                         .subscribe();
-            } else if (dispatcher.accepts(JobKeys.appOf(target))) {
+            } else if (dispatcher.accepts(target.asMethod().app())) {
                 store.documents()
                         .get(key)
                         .map(Instant::parse)
@@ -87,12 +87,12 @@ final class RemovedMethods {
         }
     }
 
-    private void warnWithoutWorker(String target) {
+    private void warnWithoutWorker(QueueTarget target) {
         if (isOnlyReplica && !methods.hasCapacity(target) && workerWarnings.tryAcquire()) {
             LoopThread.LOG.warn(
                     "Jobs of the method '{}' are due, but no instance of {} runs that method (cure: unless it has an initial delay, start a worker with the same spring.application.name, or check inlay.jobs.include and inlay.jobs.exclude)",
-                    JobKeys.methodOf(target),
-                    JobKeys.nameOf(JobKeys.appOf(target)));
+                    target.asMethod().name(),
+                    target.owner());
         }
     }
 
@@ -102,8 +102,8 @@ final class RemovedMethods {
      * @param isFromQueue whether the trigger was parked before. Until {@link #check} claims it again, another replica may have its method
      */
     void parking(Trigger trigger, boolean isFromQueue) {
-        String target = trigger.target();
-        if (!dispatcher.accepts(JobKeys.appOf(target))) {
+        QueueTarget target = trigger.target();
+        if (!dispatcher.accepts(target.asMethod().app())) {
             return;
         } else if (methods.isOffered(target)) {
             warnIfStranded(trigger);
@@ -113,10 +113,10 @@ final class RemovedMethods {
         }
         nextChecks.put(target, time.now().plus(WARNING_INTERVAL));
         if (warnings.tryAcquire()) {
-            String method = JobKeys.methodOf(target);
+            String method = target.asMethod().name();
             LoopThread.LOG.warn(
                     "Background tasks of {} wait for an instance that has the method '{}' (cure: if it was renamed, add @Durable(formerNames = \"{}\"); if it was removed, call JobClient.deleteAll(\"{}{}:\"))",
-                    JobKeys.nameOf(JobKeys.appOf(target)),
+                    target.owner(),
                     method,
                     method,
                     TaskNames.PREFIX,
@@ -126,15 +126,15 @@ final class RemovedMethods {
 
     /** A local store is not polled, and no worker can read it. The job of a {@code @Scheduled} method may just await its initial delay. */
     private void warnIfStranded(Trigger trigger) {
-        String target = trigger.target();
+        QueueTarget target = trigger.target();
         if (store.isLocal()
                 && !methods.hasCapacity(target)
-                && (JobKeys.isJobMethodTarget(target)
+                && (target.asMethod().isJob()
                         || TaskNames.methodOf(trigger.job().getName()) != null)
                 && workerWarnings.tryAcquire()) {
             LoopThread.LOG.warn(
                     "Jobs of the method '{}' are due, but this instance does not run that method, and shares its jobs with no other (cure: form a cluster with a worker, or check inlay.jobs.include and inlay.jobs.exclude)",
-                    JobKeys.methodOf(target));
+                    target.asMethod().name());
         }
     }
 }

@@ -69,7 +69,7 @@ final class SendQueue {
 
     void add(TriggerDelivery delivery) {
         waiting.add(delivery);
-        target = delivery.trigger().target();
+        target = delivery.trigger().target().text();
     }
 
     /** Sends as much as the connection takes. */

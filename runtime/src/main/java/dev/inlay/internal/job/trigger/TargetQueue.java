@@ -1,5 +1,6 @@
 package dev.inlay.internal.job.trigger;
 
+import dev.inlay.internal.job.model.QueueTarget;
 import dev.inlay.internal.job.model.Trigger;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -134,7 +135,7 @@ final class TargetQueue {
     }
 
     /** How much the limits are used. */
-    List<LimitUsage> usage(String target) {
+    List<LimitUsage> usage(QueueTarget target) {
         List<LimitUsage> usage = new ArrayList<>();
         if (limit != UNLIMITED) {
             usage.add(new LimitUsage(target, "", running, waiting));

@@ -1,6 +1,6 @@
 package dev.inlay.internal.job.trigger;
 
-import dev.inlay.internal.job.model.JobKeys;
+import dev.inlay.internal.job.model.QueueTarget;
 import dev.inlay.internal.job.model.Trigger;
 import dev.inlay.internal.job.trigger.Effect.ClaimParked;
 import dev.inlay.internal.job.trigger.Effect.Finish;
@@ -49,7 +49,7 @@ public final class TriggerDispatcher {
     private final long maxBytes;
     private final TimeSource time;
     private final Map<Long, Stream> streams = new LinkedHashMap<>();
-    private final Map<String, Target> targets = new HashMap<>();
+    private final Map<QueueTarget, Target> targets = new HashMap<>();
     private int replicas = 1;
     private int ownIndex;
 
@@ -57,7 +57,7 @@ public final class TriggerDispatcher {
         private final long id;
         private TriggerSubscription subscription;
         private final Map<Long, TriggerDelivery> running = new LinkedHashMap<>();
-        private final Map<String, Integer> runningByTarget = new HashMap<>();
+        private final Map<QueueTarget, Integer> runningByTarget = new HashMap<>();
         private long lastDelivery;
 
         Stream(long id, TriggerSubscription subscription) {
@@ -86,7 +86,7 @@ public final class TriggerDispatcher {
     }
 
     private static final class Target {
-        private final String name;
+        private final QueueTarget name;
         private final TargetQueue queue = new TargetQueue();
         private final List<Stream> streams = new ArrayList<>();
         private final Throttle throttle = new Throttle();
@@ -96,14 +96,14 @@ public final class TriggerDispatcher {
         /** With so few triggers, parked ones are claimed again. */
         private int resumeSize;
 
-        Target(String name) {
+        Target(QueueTarget name) {
             this.name = name;
         }
 
         Stream nextStream() {
             next = next < streams.size() ? next : 0;
             Stream chosen = streams.get(next++);
-            if (streams.size() == 1 || !JobKeys.isMethodTarget(name)) {
+            if (streams.size() == 1 || !name.isOfMethod()) {
                 return chosen;
             }
             // An instance runs only a few jobs of a method at a time, so in turn they could wait there while another
@@ -162,7 +162,7 @@ public final class TriggerDispatcher {
     private List<Effect> subscribe(Stream stream) {
         List<Effect> effects = new ArrayList<>();
         TriggerSubscription subscription = stream.subscription;
-        for (String name : subscription.targets()) {
+        for (QueueTarget name : subscription.targets()) {
             Target target = targets.computeIfAbsent(name, Target::new);
             target.streams.add(stream);
             if (target.streams.size() == 1) {
@@ -315,7 +315,7 @@ public final class TriggerDispatcher {
     }
 
     /** Whether parked triggers of a target can be delivered now. */
-    public boolean accepts(String name) {
+    public boolean accepts(QueueTarget name) {
         Target target = targets.get(name);
         return target != null && !target.streams.isEmpty() && !target.hasParked;
     }
@@ -338,7 +338,7 @@ public final class TriggerDispatcher {
     }
 
     /** The same for one target. */
-    int claimed(String name) {
+    int claimed(QueueTarget name) {
         Target target = targets.get(name);
         return target == null ? 0 : target.queue.size();
     }
@@ -356,7 +356,7 @@ public final class TriggerDispatcher {
     }
 
     /** How many of the triggers of a target that wait or run here have each concurrency key. */
-    Map<String, Integer> claimedByKey(String name) {
+    Map<String, Integer> claimedByKey(QueueTarget name) {
         Target target = targets.get(name);
         return target == null ? Map.of() : target.queue.sizeByKey();
     }
@@ -417,9 +417,9 @@ public final class TriggerDispatcher {
 
     /** Applies the limits that an opened or closed stream may have changed. */
     private void updateLimits(TriggerSubscription changed, List<Effect> effects) {
-        Set<String> names = new HashSet<>();
+        Set<QueueTarget> names = new HashSet<>();
         changed.limits().forEach(limit -> names.add(limit.target()));
-        for (String name : names) {
+        for (QueueTarget name : names) {
             Target target = targets.get(name);
             if (target != null) {
                 applyLimits(target);

@@ -1,5 +1,6 @@
 package dev.inlay.internal.job.trigger;
 
+import dev.inlay.internal.job.model.QueueTarget;
 import dev.inlay.internal.job.model.Trigger;
 import java.time.Duration;
 
@@ -13,8 +14,8 @@ public interface TriggerListener {
     default void usedUp(Trigger trigger) {}
 
     /** No connected application accepts a trigger. */
-    void undelivered(String target);
+    void undelivered(QueueTarget target);
 
     /** A concurrency limit delays a trigger. */
-    void throttled(String target, String concurrencyKey);
+    void throttled(QueueTarget target, String concurrencyKey);
 }

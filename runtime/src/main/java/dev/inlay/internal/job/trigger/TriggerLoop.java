@@ -1,9 +1,9 @@
 package dev.inlay.internal.job.trigger;
 
+import dev.inlay.internal.job.model.QueueTarget;
 import com.google.protobuf.Any;
 import dev.inlay.internal.concurrent.RateLimit;
 import dev.inlay.internal.delivery.Jitter;
-import dev.inlay.internal.job.model.JobKeys;
 import dev.inlay.internal.job.model.JobTimes;
 import dev.inlay.internal.job.model.Trigger;
 import dev.inlay.internal.job.store.JobStore;
@@ -91,7 +91,7 @@ public final class TriggerLoop {
         this.parked =
                 new ParkedClaims(store, dispatcher, lostClaims, alarm, thread, methods, keys, removed, this::dispatch);
         this.due = new DueClaims(
-                store, dispatcher, lostClaims, parked, alarm, thread, time, claimed -> dispatch(claimed, ""));
+                store, dispatcher, lostClaims, parked, alarm, thread, time, claimed -> dispatch(claimed, null));
         this.outboxes = new SendQueues(store, dispatcher, thread, sentBytes, this::drop);
         this.names = new NameExclusion(store, dispatcher, thread, outboxes::sendAll, this::deferOverlap, time);
         this.results =
@@ -190,7 +190,7 @@ public final class TriggerLoop {
             Instant at = first.progress().due();
             Trigger routed = methods.route(first);
             boolean isDue = !at.isAfter(time.now());
-            if (isDue && JobKeys.isMethodTarget(routed.target())) {
+            if (isDue && routed.target().isOfMethod()) {
                 return store.create(routed, true, data, overwrite).doOnNext(created -> {
                     wakeFor(routed.queueTarget());
                     if (store.isLocal()) {
@@ -199,7 +199,7 @@ public final class TriggerLoop {
                     }
                 });
             }
-            if (isStopping || !isDue || !(pauses.areKnown() || JobKeys.isActorTarget(first.target()))) {
+            if (isStopping || !isDue || !(pauses.areKnown() || first.target() instanceof QueueTarget.ActorType)) {
                 return store.create(first, false, data, overwrite).doOnNext(created -> wakeAt(at));
             }
             LostClaims.Transit transit = lostClaims.inTransit(first);
@@ -207,7 +207,7 @@ public final class TriggerLoop {
                     .doOnNext(created -> thread.execute(() -> {
                         transit.end();
                         if (created) {
-                            deliver(List.of(first), "");
+                            deliver(List.of(first), null);
                         }
                     }))
                     .doOnError(error -> {
@@ -227,7 +227,7 @@ public final class TriggerLoop {
     }
 
     /** To be called after a job was parked in the store for this target. */
-    public void wakeFor(String target) {
+    public void wakeFor(QueueTarget target) {
         thread.execute(() -> parked.claimIfAccepted(target));
     }
 
@@ -294,7 +294,7 @@ public final class TriggerLoop {
         due.claim();
     }
 
-    private void claimParked(String target) {
+    private void claimParked(QueueTarget target) {
         parked.claim(target);
     }
 
@@ -325,19 +325,19 @@ public final class TriggerLoop {
         }
     }
 
-    private void dispatch(List<Trigger> claimed, String parkedFor) {
+    private void dispatch(List<Trigger> claimed, @Nullable QueueTarget parkedFor) {
         deliver(lostClaims.withoutTransits(claimed), parkedFor);
     }
 
-    /** @param parkedFor the target from whose queue the triggers come; empty if they were not parked */
-    private void deliver(List<Trigger> claimed, String parkedFor) {
+    /** @param parkedFor the target from whose queue the triggers come; null if they were not parked */
+    private void deliver(List<Trigger> claimed, @Nullable QueueTarget parkedFor) {
         List<Effect> effects = new ArrayList<>();
         List<Trigger> withoutMethod = new ArrayList<>();
         for (Trigger each : claimed) {
             Trigger trigger = methods.route(each);
-            boolean hasMethod = JobKeys.isMethodTarget(trigger.target());
+            boolean hasMethod = trigger.target().isOfMethod();
             if (hasMethod && !admits(trigger, parkedFor)) {
-                removed.parking(trigger, !parkedFor.isEmpty());
+                removed.parking(trigger, parkedFor != null);
                 effects.add(new Effect.Park(trigger));
             } else if (pauses.hasJob(trigger)) {
                 results.defer(trigger, pauses.recheckTime(time.now()));
@@ -353,10 +353,10 @@ public final class TriggerLoop {
     }
 
     /** A task with a concurrency key must come from the claim that has reserved its key. */
-    private boolean admits(Trigger trigger, String parkedFor) {
-        String target = trigger.target();
+    private boolean admits(Trigger trigger, @Nullable QueueTarget parkedFor) {
+        QueueTarget target = trigger.target();
         return trigger.isLimitedByKey()
-                ? parkedFor.equals(JobKeys.anyKeyTarget(target)) && methods.admits(target, true)
+                ? target.asMethod().withAnyKey().equals(parkedFor) && methods.admits(target, true)
                 : methods.admits(target, target.equals(parkedFor));
     }
 
@@ -385,7 +385,7 @@ public final class TriggerLoop {
                     methods.backlogGrew(claim.target());
                     if (store.isLocal()) {
                         // No poll would find the tasks with a concurrency key.
-                        methods.backlogGrew(JobKeys.anyKeyTarget(claim.target()));
+                        methods.backlogGrew(claim.target().asMethod().withAnyKey());
                     }
                     parked.claim(claim.target());
                 }

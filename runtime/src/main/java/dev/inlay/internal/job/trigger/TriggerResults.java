@@ -140,7 +140,7 @@ final class TriggerResults {
     }
 
     void park(Trigger trigger, Runnable parked) {
-        if (!JobKeys.isMethodTarget(trigger.target())) {
+        if (!trigger.target().isOfMethod()) {
             listener.undelivered(trigger.target());
         }
         write(trigger, store.park(trigger), parked);

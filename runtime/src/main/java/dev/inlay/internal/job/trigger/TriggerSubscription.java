@@ -1,6 +1,6 @@
 package dev.inlay.internal.job.trigger;
 
-import dev.inlay.internal.job.model.JobKeys;
+import dev.inlay.internal.job.model.QueueTarget;
 import dev.inlay.internal.job.model.MethodOffer;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -17,7 +17,7 @@ import java.util.Set;
  * @param methods the job methods of the instance, by their targets
  */
 public record TriggerSubscription(
-        Set<String> targets, List<Limit> limits, long instance, Map<String, MethodOffer> methods) {
+        Set<QueueTarget> targets, List<Limit> limits, long instance, Map<QueueTarget, MethodOffer> methods) {
 
     public TriggerSubscription {
         targets = Set.copyOf(targets);
@@ -25,26 +25,26 @@ public record TriggerSubscription(
         methods = Map.copyOf(methods);
     }
 
-    public TriggerSubscription(Set<String> targets, List<Limit> limits, long instance) {
+    public TriggerSubscription(Set<QueueTarget> targets, List<Limit> limits, long instance) {
         this(targets, limits, instance, Map.of());
     }
 
     /** For the only stream of an instance. */
-    public TriggerSubscription(Set<String> targets, List<Limit> limits) {
+    public TriggerSubscription(Set<QueueTarget> targets, List<Limit> limits) {
         this(targets, limits, 0);
     }
 
     /** Adds the methods of an application, if its jobs are accepted. */
-    public TriggerSubscription withMethods(String appTarget, List<MethodOffer> offers) {
+    public TriggerSubscription withMethods(QueueTarget.Application appTarget, List<MethodOffer> offers) {
         if (!targets.contains(appTarget)) {
             return this;
         }
-        Set<String> accepted = new HashSet<>(targets);
-        Map<String, MethodOffer> byTarget = new HashMap<>();
+        Set<QueueTarget> accepted = new HashSet<>(targets);
+        Map<QueueTarget, MethodOffer> byTarget = new HashMap<>();
         for (MethodOffer offer : offers) {
-            String target = offer.isDurable()
-                    ? JobKeys.methodTarget(appTarget, offer.name())
-                    : JobKeys.jobMethodTarget(appTarget, offer.name());
+            QueueTarget target = offer.isDurable()
+                    ? appTarget.taskMethod(offer.name())
+                    : appTarget.jobMethod(offer.name());
             byTarget.put(target, offer);
             if (offer.capacity() > 0) {
                 accepted.add(target);

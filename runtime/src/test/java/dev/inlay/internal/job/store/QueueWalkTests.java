@@ -1,5 +1,6 @@
 package dev.inlay.internal.job.store;
 
+import dev.inlay.internal.job.model.QueueTarget;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.inlay.internal.job.model.Trigger;
@@ -56,7 +57,7 @@ class QueueWalkTests {
     private void fill(int count, int jobsPerTime) {
         IntStream.range(0, count)
                 .mapToObj(i -> new Listed(
-                        new Trigger("job-" + i, 0, "", null, null, 0),
+                        new Trigger("job-" + i, 0, new QueueTarget.Application("default", "shop"), null, null, 0),
                         "queue",
                         Instant.ofEpochSecond(i / jobsPerTime),
                         ListedData.NONE))

@@ -1,5 +1,6 @@
 package dev.inlay.testkit.internal.job;
 
+import dev.inlay.internal.job.model.QueueTarget;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.protobuf.Any;
@@ -241,7 +242,7 @@ public abstract class JobStoreRules {
 
         assertThat(claim(store, 10)).isEmpty();
         assertThat(get(store.parkedTargets())).containsExactly(claimed.target());
-        assertThat(get(store.claimParked("app||default||other||", 10))).isEmpty();
+        assertThat(get(store.claimParked(new QueueTarget.Application("default", "other"), 10))).isEmpty();
         assertThat(get(store.claimParked(claimed.target(), 10))).containsExactly(claimed);
         assertThat(get(store.parkedTargets())).isEmpty();
     }
@@ -360,7 +361,7 @@ public abstract class JobStoreRules {
     @Test
     void theQueueOfAMethodOutlastsTheReplicaThatFilledIt() throws Exception {
         Trigger task = app(TaskNames.of("mail", "1"), NOW);
-        String method = JobKeys.jobMethodTarget(task.target(), "mail");
+        QueueTarget method = task.application().jobMethod("mail");
         get(store.create(task.withTarget(method), true, DATA, false));
         stored("a", LATER);
         stored("z", LATER);
@@ -373,8 +374,8 @@ public abstract class JobStoreRules {
         assertThat(get(other.countParked(method))).isEqualTo(1);
         assertThat(get(other.backlog(method, 10)))
                 .isEqualTo(new JobStore.Backlog(1, task.progress().due()));
-        assertThat(get(other.backlog(method + "2", 10))).isEqualTo(new JobStore.Backlog(0, null));
-        assertThat(get(other.list(task.target()))).extracting(NamedJob::getName).containsExactly("a", "z");
+        assertThat(get(other.backlog(task.application().jobMethod("mail2"), 10))).isEqualTo(new JobStore.Backlog(0, null));
+        assertThat(get(other.list(task.target().text()))).extracting(NamedJob::getName).containsExactly("a", "z");
         assertThat(get(other.find(task.key())).place()).isEqualTo(QueuedJob.Place.PARKED);
         assertThat(get(other.claimParked(method, 10))).extracting(Trigger::key).containsExactly(task.key());
         assertThat(get(other.reschedule(task, LATER))).isFalse();
@@ -382,7 +383,7 @@ public abstract class JobStoreRules {
 
     @Test
     void eachConcurrencyKeyHasAQueueThatCountsForItsMethod() {
-        String method = JobKeys.methodTarget(JobKeys.target(TestJobs.ofApp("shop")), "mail");
+        QueueTarget.Method method = new QueueTarget.Application("default", "shop").taskMethod("mail");
         List.of("b", "a", "~0", "a.1").forEach(key -> get(store.create(task("mail", key, LATER), true, DATA, false)));
         Trigger oldest = task("mail", "a", NOW);
         get(store.create(oldest, false, DATA, false));
@@ -390,7 +391,7 @@ public abstract class JobStoreRules {
         get(store.create(task("mail2", "c", NOW), true, DATA, false));
 
         assertThat(get(store.parkedTargets()))
-                .containsExactlyInAnyOrder(JobKeys.anyKeyTarget(method), JobKeys.anyKeyTarget(method + "2"));
+                .containsExactlyInAnyOrder(method.withAnyKey(), method.app().taskMethod("mail2").withAnyKey());
         assertThat(get(store.parkedKeys(method, "", 2))).containsExactlyInAnyOrder("a", "a.1");
         List<String> all = get(store.parkedKeys(method, "", 10));
         assertThat(all).containsExactlyInAnyOrder("a", "a.1", "b", "~0");
@@ -399,7 +400,7 @@ public abstract class JobStoreRules {
         assertThat(get(store.backlog(method, 3))).isEqualTo(new JobStore.Backlog(3, NOW));
         assertThat(get(store.find(oldest.key())).place()).isEqualTo(QueuedJob.Place.PARKED);
         assertThat(get(store.claimParked(method, 10))).isEmpty();
-        assertThat(get(store.claimParked(JobKeys.keyTarget(method, "a"), 1)))
+        assertThat(get(store.claimParked(method.withKey("a"), 1)))
                 .extracting(Trigger::key)
                 .containsExactly(oldest.key());
     }
@@ -411,7 +412,7 @@ public abstract class JobStoreRules {
                         .setConcurrencyKey(concurrencyKey)
                         .build(),
                 due);
-        return task.withTarget(JobKeys.methodTarget(task.target(), method));
+        return task.withTarget(task.application().taskMethod(method));
     }
 
     @Test

@@ -1,5 +1,6 @@
 package dev.inlay.internal.job.trigger;
 
+import dev.inlay.internal.job.model.QueueTarget;
 import static dev.inlay.testkit.internal.Proxies.proxy;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -16,7 +17,7 @@ import reactor.test.scheduler.VirtualTimeScheduler;
 
 class ConcurrencyPermitsTests {
 
-    private static final String TARGET = "app||default||shop||#Mails.send";
+    private static final QueueTarget.Method TARGET = new QueueTarget.Application("default", "shop").taskMethod("Mails.send");
 
     private final VirtualTimeScheduler clock = VirtualTimeScheduler.create();
 

@@ -1,8 +1,8 @@
 package dev.inlay.internal.job.trigger;
 
+import dev.inlay.internal.job.model.QueueTarget;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.inlay.internal.job.model.JobKeys;
 import dev.inlay.internal.job.model.Trigger;
 import dev.inlay.internal.schedule.Throttle;
 import dev.inlay.internal.schedule.TriggerOutcome;
@@ -20,13 +20,13 @@ import reactor.test.scheduler.VirtualTimeScheduler;
 
 class TriggerDispatcherTests {
 
-    private static final String SHOP = JobKeys.appTarget("default", "shop");
-    private static final String CART = JobKeys.actorTarget("default", "Cart");
+    private static final QueueTarget SHOP = new QueueTarget.Application("default", "shop");
+    private static final QueueTarget CART = new QueueTarget.ActorType("default", "Cart");
 
     private final VirtualTimeScheduler clock = VirtualTimeScheduler.create();
     private final TriggerDispatcher dispatcher = new TriggerDispatcher(16 << 20, TimeSource.of(clock));
 
-    private static TriggerSubscription accepts(String target, Limit... limits) {
+    private static TriggerSubscription accepts(QueueTarget target, Limit... limits) {
         return new TriggerSubscription(Set.of(target), List.of(limits));
     }
 
@@ -53,7 +53,7 @@ class TriggerDispatcherTests {
             } else if (effect instanceof Effect.Park park) {
                 described.add(name(park.trigger()) + " parked");
             } else if (effect instanceof Effect.ClaimParked claim) {
-                described.add("claim " + JobKeys.nameOf(claim.target()));
+                described.add("claim " + claim.target().owner());
             }
         }
         return described;

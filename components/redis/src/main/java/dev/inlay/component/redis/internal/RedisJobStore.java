@@ -1,9 +1,9 @@
 package dev.inlay.component.redis.internal;
 
+import dev.inlay.internal.job.model.QueueTarget;
 import com.google.protobuf.Any;
 import com.google.protobuf.UnsafeByteOperations;
 import dev.inlay.internal.job.model.DocumentStore;
-import dev.inlay.internal.job.model.JobKeys;
 import dev.inlay.internal.job.model.KeyRange;
 import dev.inlay.internal.job.model.Trigger;
 import dev.inlay.internal.job.store.FailedJobs;
@@ -125,7 +125,7 @@ final class RedisJobStore implements JobStore {
 
     @Override
     public Mono<Boolean> create(Trigger first, boolean isDue, @Nullable Any data, boolean overwrite) {
-        String ofDue = JobKeys.isMethodTarget(first.target()) ? QueueNames.parked(first.queueTarget()) : "";
+        String ofDue = first.target().isOfMethod() ? QueueNames.parked(first.queueTarget()) : "";
         List<Object> arguments = new ArrayList<>(List.of(
                 first.key(),
                 JobEncoding.time(first.progress().due()),
@@ -195,7 +195,7 @@ final class RedisJobStore implements JobStore {
     }
 
     @Override
-    public Mono<List<Trigger>> claimParked(String target, int limit) {
+    public Mono<List<Trigger>> claimParked(QueueTarget target, int limit) {
         return script.call("claimParked", QueueNames.parked(target), limit)
                 .map(reply -> triggers(RedisJob.allOf(reply)));
     }
@@ -218,12 +218,12 @@ final class RedisJobStore implements JobStore {
     }
 
     @Override
-    public Mono<List<String>> parkedTargets() {
-        return script.call("parkedTargets").map(RedisJobStore::texts);
+    public Mono<List<QueueTarget>> parkedTargets() {
+        return script.call("parkedTargets").map(reply -> texts(reply).stream().map(QueueTarget::parse).toList());
     }
 
     @Override
-    public Mono<List<String>> parkedKeys(String methodTarget, String after, int limit) {
+    public Mono<List<String>> parkedKeys(QueueTarget methodTarget, String after, int limit) {
         return script.call("parkedKeys", QueueNames.ofKeys(methodTarget), after, limit)
                 .map(RedisJobStore::texts);
     }
@@ -362,7 +362,7 @@ final class RedisJobStore implements JobStore {
     }
 
     @Override
-    public Mono<Backlog> backlog(String target, int limit) {
+    public Mono<Backlog> backlog(QueueTarget target, int limit) {
         return script.call("count", QueueNames.parked(target), QueueNames.ofKeys(target))
                 .map(reply -> {
                     long count = reply.number();
@@ -371,7 +371,7 @@ final class RedisJobStore implements JobStore {
     }
 
     @Override
-    public Mono<Long> countParked(String target) {
+    public Mono<Long> countParked(QueueTarget target) {
         return script.call("count", QueueNames.parked(target), QueueNames.ofKeys(target))
                 .map(ScriptReply::number);
     }

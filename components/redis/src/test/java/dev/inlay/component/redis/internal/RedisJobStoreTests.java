@@ -1,5 +1,6 @@
 package dev.inlay.component.redis.internal;
 
+import dev.inlay.internal.job.model.QueueTarget;
 import static dev.inlay.testkit.internal.component.Calls.await;
 import static dev.inlay.testkit.internal.component.Calls.failureOf;
 import static dev.inlay.testkit.internal.component.Calls.result;
@@ -36,7 +37,7 @@ import reactor.core.publisher.Flux;
 class RedisJobStoreTests extends FailedTriggerRules {
 
     private static final Instant NOW = Instant.parse("2030-01-01T00:00:00.123456Z");
-    private static final String SHOP = JobKeys.appTarget("default", "shop");
+    private static final String SHOP = new QueueTarget.Application("default", "shop").text();
     private static final String FAILED = JobKeys.failedOf("default", "shop");
     private static final String KEY = "{inlay.cluster/default/shop}:";
 

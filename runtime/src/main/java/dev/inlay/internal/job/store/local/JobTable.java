@@ -1,6 +1,6 @@
 package dev.inlay.internal.job.store.local;
 
-import dev.inlay.internal.job.model.JobKeys;
+import dev.inlay.internal.job.model.QueueTarget;
 import dev.inlay.internal.job.model.KeyRange;
 import dev.inlay.internal.job.store.QueuedJob;
 import dev.inlay.internal.schedule.JobSpec;
@@ -141,11 +141,11 @@ final class JobTable {
         move(entry, claimed);
     }
 
-    void park(Entry entry, String target) {
+    void park(Entry entry, QueueTarget target) {
         if (entry.equals(entries.get(entry.key))) {
             dequeue(entry);
-            move(entry, parked.computeIfAbsent(target, name -> new TreeSet<>(BY_TIME)));
-            entry.parkedFor = target;
+            move(entry, parked.computeIfAbsent(target.text(), name -> new TreeSet<>(BY_TIME)));
+            entry.parkedFor = target.text();
         }
     }
 
@@ -173,8 +173,8 @@ final class JobTable {
         return claimFirst(scheduled, now, limit);
     }
 
-    List<Entry> claimParked(String target, int limit) {
-        return claimFirst(parked.getOrDefault(target, Collections.emptyNavigableSet()), Instant.MAX, limit);
+    List<Entry> claimParked(QueueTarget target, int limit) {
+        return claimFirst(parked.getOrDefault(target.text(), Collections.emptyNavigableSet()), Instant.MAX, limit);
     }
 
     private List<Entry> claimFirst(NavigableSet<Entry> queue, Instant until, int limit) {
@@ -201,22 +201,22 @@ final class JobTable {
         return entry != null && entry.generation == generation && claimed.contains(entry) ? entry : null;
     }
 
-    long countParked(String target) {
+    long countParked(QueueTarget target) {
         return queuesOf(target).mapToLong(Set::size).sum();
     }
 
     /** That of a target, and those of its concurrency keys. */
-    private Stream<NavigableSet<Entry>> queuesOf(String target) {
-        return Stream.concat(Stream.ofNullable(parked.get(target)), ofKeys(target, "").values().stream());
+    private Stream<NavigableSet<Entry>> queuesOf(QueueTarget target) {
+        return Stream.concat(Stream.ofNullable(parked.get(target.text())), ofKeys(target, "").values().stream());
     }
 
-    private Map<String, NavigableSet<Entry>> ofKeys(String methodTarget, String after) {
-        String end = KeyRange.of(JobKeys.keyTarget(methodTarget, "")).to();
-        return parked.subMap(JobKeys.keyTarget(methodTarget, after), false, end, false);
+    private Map<String, NavigableSet<Entry>> ofKeys(QueueTarget methodTarget, String after) {
+        String end = KeyRange.of(QueueTarget.Key.prefixOf(methodTarget)).to();
+        return parked.subMap(QueueTarget.Key.prefixOf(methodTarget) + after, false, end, false);
     }
 
-    List<String> parkedKeys(String methodTarget, String after, int limit) {
-        int start = JobKeys.keyTarget(methodTarget, "").length();
+    List<String> parkedKeys(QueueTarget methodTarget, String after, int limit) {
+        int start = QueueTarget.Key.prefixOf(methodTarget).length();
         return lazily(ofKeys(methodTarget, after).keySet())
                 .limit(limit)
                 .map(target -> target.substring(start))
@@ -232,21 +232,22 @@ final class JobTable {
     }
 
     /** As {@link dev.inlay.internal.job.store.JobStore#parkedTargets}. It reads one queue of the concurrency keys of each method. */
-    List<String> parkedTargets() {
-        List<String> targets = new ArrayList<>();
+    List<QueueTarget> parkedTargets() {
+        List<QueueTarget> targets = new ArrayList<>();
         for (String next = parked.ceilingKey(""); next != null; ) {
-            String method = JobKeys.withoutKey(next);
-            boolean isOfKey = JobKeys.isKeyTarget(next);
-            targets.add(isOfKey ? JobKeys.anyKeyTarget(method) : next);
+            QueueTarget target = QueueTarget.parse(next);
+QueueTarget method = target.withoutKey();
+            boolean isOfKey = target instanceof QueueTarget.Key;
+            targets.add(isOfKey ? method.asMethod().withAnyKey() : target);
             next = isOfKey
                     ? parked.ceilingKey(
-                            KeyRange.of(JobKeys.keyTarget(method, "")).to())
+                            KeyRange.of(QueueTarget.Key.prefixOf(method)).to())
                     : parked.higherKey(next);
         }
         return targets;
     }
 
-    @Nullable Instant oldestParked(String target) {
+    @Nullable Instant oldestParked(QueueTarget target) {
         return queuesOf(target)
                 .map(queue -> queue.first().at())
                 .min(Comparator.naturalOrder())
@@ -259,15 +260,15 @@ final class JobTable {
     }
 
     /** The entries that are parked for a target, the earliest first. */
-    Stream<Entry> parkedFor(String target) {
-        return lazily(parked.getOrDefault(target, Collections.emptyNavigableSet()));
+    Stream<Entry> parkedFor(QueueTarget target) {
+        return lazily(parked.getOrDefault(target.text(), Collections.emptyNavigableSet()));
     }
 
     /** The targets of concurrency keys that begin with a prefix, and for which entries are parked. */
-    Stream<String> keyTargets(String prefix) {
+    Stream<QueueTarget> keyTargets(String prefix) {
         return lazily(parked.tailMap(prefix).keySet())
                 .takeWhile(target -> target.startsWith(prefix))
-                .filter(JobKeys::isKeyTarget);
+                .map(QueueTarget::parse).filter(QueueTarget.Key.class::isInstance);
     }
 
     /** The own stream of a range counts all its elements first. */

@@ -1,5 +1,6 @@
 package dev.inlay.internal.job.store.local;
 
+import dev.inlay.internal.job.model.QueueTarget;
 import dev.inlay.internal.job.model.JobKeys;
 import dev.inlay.internal.job.model.Trigger;
 import dev.inlay.internal.job.store.FailedJobs;
@@ -33,8 +34,8 @@ record LocalJobListing(JobTable table, FailedTable failed, LocalJobMessages mess
     }
 
     private Stream<String> queuesWith(String prefix) {
-        Stream<String> targets = prefix.startsWith(QueueNames.PARKED_FOR_KEY)
-                ? table.keyTargets(QueueNames.targetOf(prefix))
+        Stream<QueueTarget> targets = prefix.startsWith(QueueNames.PARKED_FOR_KEY)
+                ? table.keyTargets(prefix.substring(QueueNames.PARKED_FOR_KEY.length()))
                 : table.parkedTargets().stream();
         return Stream.of(
                         targets.map(QueueNames::parked),

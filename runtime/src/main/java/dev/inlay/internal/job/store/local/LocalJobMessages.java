@@ -1,5 +1,6 @@
 package dev.inlay.internal.job.store.local;
 
+import dev.inlay.internal.job.model.QueueTarget;
 import dev.inlay.internal.job.model.EnvelopeCodec;
 import com.google.protobuf.Any;
 import dev.inlay.component.AppIdentity;
@@ -41,9 +42,9 @@ record LocalJobMessages(AppIdentity app) {
         named.getJobBuilder().clearData();
         named.setMetadata(JobKeys.withConcurrencyKey(
                 named.getMetadata(), EnvelopeCodec.decodeBeginning(job.data().type()).concurrencyKey()));
-        String target = job.key().target() instanceof JobTarget.Actor actor
-                ? JobKeys.actorTarget(app.namespaceOrDefault(), actor.type())
-                : JobKeys.appTarget(app.namespaceOrDefault(), app.appId());
+        QueueTarget target = job.key().target() instanceof JobTarget.Actor actor
+                ? new QueueTarget.ActorType(app.namespaceOrDefault(), actor.type())
+                : new QueueTarget.Application(app.namespaceOrDefault(), app.appId());
         return new Trigger(key, generation, target, progress.progress(), named.build(), dataBytes);
     }
 }

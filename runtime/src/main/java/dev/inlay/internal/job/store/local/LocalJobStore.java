@@ -1,10 +1,10 @@
 package dev.inlay.internal.job.store.local;
 
+import dev.inlay.internal.job.model.QueueTarget;
 import com.google.protobuf.Any;
 import dev.inlay.component.AppIdentity;
 import dev.inlay.internal.app.JobMessages;
 import dev.inlay.internal.job.model.DocumentStore;
-import dev.inlay.internal.job.model.JobKeys;
 import dev.inlay.internal.job.model.Trigger;
 import dev.inlay.internal.job.store.FailedJobs;
 import dev.inlay.internal.job.store.FailedTriggerStore;
@@ -184,8 +184,8 @@ public final class LocalJobStore implements JobStore {
         });
     }
 
-    private void enqueueDue(Entry entry, String target) {
-        if (JobKeys.isMethodTarget(target)) {
+    private void enqueueDue(Entry entry, QueueTarget target) {
+        if (target.isOfMethod()) {
             table.park(entry, target);
         } else {
             table.claim(entry);
@@ -277,17 +277,17 @@ public final class LocalJobStore implements JobStore {
     }
 
     @Override
-    public Mono<List<Trigger>> claimParked(String target, int limit) {
+    public Mono<List<Trigger>> claimParked(QueueTarget target, int limit) {
         return locked(() -> triggers(table.claimParked(target, limit)));
     }
 
     @Override
-    public Mono<List<String>> parkedTargets() {
+    public Mono<List<QueueTarget>> parkedTargets() {
         return locked(table::parkedTargets);
     }
 
     @Override
-    public Mono<List<String>> parkedKeys(String methodTarget, String after, int limit) {
+    public Mono<List<String>> parkedKeys(QueueTarget methodTarget, String after, int limit) {
         return locked(() -> table.parkedKeys(methodTarget, after, limit));
     }
 
@@ -444,12 +444,12 @@ public final class LocalJobStore implements JobStore {
     }
 
     @Override
-    public Mono<Backlog> backlog(String target, int limit) {
+    public Mono<Backlog> backlog(QueueTarget target, int limit) {
         return locked(() -> new Backlog(Math.min(limit, table.countParked(target)), table.oldestParked(target)));
     }
 
     @Override
-    public Mono<Long> countParked(String target) {
+    public Mono<Long> countParked(QueueTarget target) {
         return locked(() -> table.countParked(target));
     }
 

@@ -1,5 +1,6 @@
 package dev.inlay.internal.job.store.sql;
 
+import dev.inlay.internal.job.model.QueueTarget;
 import com.google.protobuf.Any;
 import dev.inlay.internal.job.model.Micros;
 import dev.inlay.internal.job.model.Trigger;
@@ -122,7 +123,7 @@ final class ClaimStatements {
         return next == null ? latest : next;
     }
 
-    List<Trigger> claimParked(Session session, String target, int limit) throws SQLException {
+    List<Trigger> claimParked(Session session, QueueTarget target, int limit) throws SQLException {
         return claim(session, QueueNames.parked(target), Long.MAX_VALUE, limit);
     }
 
@@ -151,7 +152,7 @@ final class ClaimStatements {
         return readable(session, claimed, rows::trigger, scope.stored(replicas.ownQueue()));
     }
 
-    static List<String> parkedTargets(List<String> queues) {
+    static List<QueueTarget> parkedTargets(List<String> queues) {
         return queues.stream()
                 .filter(queue -> QueueNames.placeOf(queue) == QueuedJob.Place.PARKED)
                 .map(QueueNames::targetOf)
@@ -217,7 +218,7 @@ final class ClaimStatements {
         };
     }
 
-    JobStore.Backlog backlog(Session session, String target, int limit) throws SQLException {
+    JobStore.Backlog backlog(Session session, QueueTarget target, int limit) throws SQLException {
         String queue = QueueNames.parked(target);
         return session.query(backlog, ClaimStatements::backlogOf, scope.stored(queue), floors.of(queue), limit)
                 .get(0);
@@ -229,7 +230,7 @@ final class ClaimStatements {
         return new JobStore.Backlog(found, found == 0 ? null : Micros.toInstant(row.require(1, Long.class)));
     }
 
-    long countParked(Session session, String target) throws SQLException {
+    long countParked(Session session, QueueTarget target) throws SQLException {
         return session.query(count, row -> row.require(0, Long.class), scope.stored(QueueNames.parked(target)))
                 .get(0);
     }

@@ -1,6 +1,6 @@
 package dev.inlay.internal.job.store.sql;
 
-import dev.inlay.internal.job.model.JobKeys;
+import dev.inlay.internal.job.model.QueueTarget;
 import dev.inlay.internal.job.model.KeyRange;
 import dev.inlay.internal.job.store.JobStore;
 import dev.inlay.internal.job.store.QueueNames;
@@ -28,15 +28,15 @@ record KeyQueues(JobScope scope, JobDialect dialect, QueueFloors floors) {
     /** What the queue of a key has in common with those of the other keys of its method. */
     static String prefixOf(String queue) {
         // A prefix has no key yet.
-        return QueueNames.ofKeys(JobKeys.withoutKey(QueueNames.targetOf(queue + "*")));
+        return QueueNames.ofKeys(QueueNames.targetOf(queue + "*").withoutKey());
     }
 
-    /** The queue of the {@link JobKeys#anyKeyTarget}, which stands for all queues with a prefix. */
+    /** The queue of the {@link QueueTarget.Method#withAnyKey}, which stands for all queues with a prefix. */
     static String anyQueue(String prefix) {
         return prefix + "*";
     }
 
-    List<String> keys(Session session, String methodTarget, String after, int limit) throws SQLException {
+    List<String> keys(Session session, QueueTarget methodTarget, String after, int limit) throws SQLException {
         String prefix = QueueNames.ofKeys(methodTarget);
         return queues(session, new KeyRange(prefix + after, KeyRange.of(prefix).to()), floors.of(prefix), limit)
                 .stream()
@@ -50,7 +50,7 @@ record KeyQueues(JobScope scope, JobDialect dialect, QueueFloors floors) {
                 .toList();
     }
 
-    JobStore.Backlog backlog(Session session, String methodTarget, int limit) throws SQLException {
+    JobStore.Backlog backlog(Session session, QueueTarget methodTarget, int limit) throws SQLException {
         KeyRange range = KeyRange.of(QueueNames.ofKeys(methodTarget));
         return session.query(
                         "select count(*), min(due_at) from (select due_at from " + dialect.byQueue()

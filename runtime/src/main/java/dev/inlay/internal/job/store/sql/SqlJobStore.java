@@ -1,9 +1,9 @@
 package dev.inlay.internal.job.store.sql;
 
+import dev.inlay.internal.job.model.QueueTarget;
 import com.google.protobuf.Any;
 import dev.inlay.internal.concurrent.Backlog;
 import dev.inlay.internal.job.model.DocumentStore;
-import dev.inlay.internal.job.model.JobKeys;
 import dev.inlay.internal.job.model.Micros;
 import dev.inlay.internal.job.model.TaskNames;
 import dev.inlay.internal.job.model.TaskTable;
@@ -223,7 +223,7 @@ public class SqlJobStore implements JobStore {
         Mono<Long> changed;
         if (!overwrite && hasUniqueName(first)) {
             changed = newJobs.update(create, bytes);
-        } else if (scope.isShared() && isDue && JobKeys.isMethodTarget(first.target())) {
+        } else if (scope.isShared() && isDue && first.target().isOfMethod()) {
             // A job that is due at once seldom replaces another one.
             changed = newJobs.update(jobs.createWithoutWaiting(first, queue, data), bytes)
                     .flatMap(inserted ->
@@ -231,7 +231,7 @@ public class SqlJobStore implements JobStore {
         } else {
             changed = writes.update(create, bytes);
         }
-        if (!isDue || JobKeys.isMethodTarget(first.target())) {
+        if (!isDue || first.target().isOfMethod()) {
             changed = floors.lowerAfter(
                     changed, queue.get(), Micros.of(first.progress().due()));
         }
@@ -240,11 +240,11 @@ public class SqlJobStore implements JobStore {
 
     private static boolean hasUniqueName(Trigger job) {
         String name = job.job().getName();
-        return !JobKeys.isActorTarget(job.target()) && TaskNames.methodOf(name) != null && !TaskNames.hasKey(name);
+        return !(job.target() instanceof QueueTarget.ActorType) && TaskNames.methodOf(name) != null && !TaskNames.hasKey(name);
     }
 
     private String queueOfDue(Trigger first) {
-        return JobKeys.isMethodTarget(first.target()) ? QueueNames.parked(first.queueTarget()) : replicas.ownQueue();
+        return first.target().isOfMethod() ? QueueNames.parked(first.queueTarget()) : replicas.ownQueue();
     }
 
     @Override
@@ -274,14 +274,14 @@ public class SqlJobStore implements JobStore {
     }
 
     @Override
-    public Mono<Backlog> backlog(String target, int limit) {
+    public Mono<Backlog> backlog(QueueTarget target, int limit) {
         return database.read(session ->
                         claims.backlog(session, target, limit).plus(keys.backlog(session, target, limit), limit))
                 .onErrorMap(error -> new StoreException(error, false));
     }
 
     @Override
-    public Mono<Long> countParked(String target) {
+    public Mono<Long> countParked(QueueTarget target) {
         // Not among the other reads, because a long count would delay the data of triggers.
         return database.read(session -> claims.countParked(session, target)
                         + keys.backlog(session, target, Integer.MAX_VALUE).count())
@@ -330,17 +330,17 @@ public class SqlJobStore implements JobStore {
     }
 
     @Override
-    public Mono<List<Trigger>> claimParked(String target, int limit) {
+    public Mono<List<Trigger>> claimParked(QueueTarget target, int limit) {
         return writes.first(session -> claims.claimParked(session, target, limit));
     }
 
     @Override
-    public Mono<List<String>> parkedTargets() {
+    public Mono<List<QueueTarget>> parkedTargets() {
         return survey.poll().doOnNext(staged::recover).map(ClaimStatements::parkedTargets);
     }
 
     @Override
-    public Mono<List<String>> parkedKeys(String methodTarget, String after, int limit) {
+    public Mono<List<String>> parkedKeys(QueueTarget methodTarget, String after, int limit) {
         return reads.read(session -> keys.keys(session, methodTarget, after, limit));
     }
 

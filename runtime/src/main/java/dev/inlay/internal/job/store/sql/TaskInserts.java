@@ -1,8 +1,8 @@
 package dev.inlay.internal.job.store.sql;
 
+import dev.inlay.internal.job.model.QueueTarget;
 import dev.inlay.internal.job.model.EnvelopeCodec;
 import com.google.protobuf.Any;
-import dev.inlay.internal.job.model.JobKeys;
 import dev.inlay.internal.job.model.Micros;
 import dev.inlay.internal.job.model.TaskNames;
 import dev.inlay.internal.job.model.TaskTable;
@@ -53,7 +53,7 @@ public final class TaskInserts {
         Destination forAnyKey() {
             return queue.startsWith(QueueNames.PARKED_FOR_KEY)
                     ? new Destination(
-                            QueueNames.parked(JobKeys.anyKeyTarget(JobKeys.withoutKey(QueueNames.targetOf(queue)))),
+                            QueueNames.parked(QueueNames.targetOf(queue).asMethod().withAnyKey()),
                             staged)
                     : this;
         }
@@ -64,7 +64,7 @@ public final class TaskInserts {
         if (first.progress().due().isAfter(first.progress().created())) {
             return QueueNames.SCHEDULED;
         }
-        String method = JobKeys.methodTarget(first.target(), Objects.requireNonNull(TaskNames.methodOf(first.name())));
+        QueueTarget method = first.application().taskMethod(Objects.requireNonNull(TaskNames.methodOf(first.name())));
         return QueueNames.parked(first.withTarget(method).queueTarget());
     }
 

@@ -1,4 +1,4 @@
-package dev.inlay.spring.data;
+package dev.inlay.spring.internal.data;
 
 import org.springframework.data.annotation.Id;
 import org.springframework.data.redis.core.RedisHash;

@@ -1,4 +1,0 @@
-@NullMarked
-package dev.inlay.spring.data;
-
-import org.jspecify.annotations.NullMarked;

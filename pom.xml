@@ -1161,7 +1161,7 @@
       </properties>
     </profile>
     <profile>
-      <!-- ./mvnw -Pbrokers -pl tests/brokers,tests/outbox -am verify -->
+      <!-- ./mvnw -Pbrokers -pl tests/brokers,tests/transactions -am verify -->
       <id>brokers</id>
       <properties>
         <skipTests>true</skipTests>

@@ -1,5 +1,5 @@
 # shellcheck shell=bash disable=SC2154 # .ci/run sources this file, and sets the variables
-# What the classes of tests/cluster need besides a cluster with the images: the one that .ci/run has started, or one of kind.
+# What the classes of tests/kubernetes need besides a cluster with the images: the one that .ci/run has started, or one of kind.
 
 # Gives the images a second tag to upgrade to, and exports the commands that pause and resume the API server.
 prepare_operations() {

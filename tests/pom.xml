@@ -25,37 +25,24 @@
     <module>starter</module>
     <module>background-work</module>
     <module>caller-context</module>
-    <module>wire</module>
     <module>guest-applications</module>
     <module>sdk</module>
     <module>benchmarks</module>
-    <module>api</module>
+    <module>dapr-api</module>
     <module>formats</module>
     <module>architecture</module>
     <module>documentation</module>
     <module>smoke</module>
-    <module>cluster</module>
+    <module>kubernetes</module>
   </modules>
 
   <profiles>
     <profile>
-      <!-- Apart, because nobody else needs its libraries. -->
-      <id>browser</id>
+      <!-- The tests of the packaged programs, with a browser, Docker or Kubernetes. Choose one module with -pl. -->
+      <id>e2e</id>
       <modules>
         <module>browser</module>
-      </modules>
-    </profile>
-    <profile>
-      <!-- Apart, because it needs Docker. -->
-      <id>compose</id>
-      <modules>
         <module>compose</module>
-      </modules>
-    </profile>
-    <profile>
-      <!-- Apart, because it needs the packaged libraries, Docker and Kubernetes. -->
-      <id>tutorial</id>
-      <modules>
         <module>tutorial</module>
       </modules>
     </profile>
@@ -65,7 +52,7 @@
       <modules>
         <module>brokers</module>
         <module>services</module>
-        <module>outbox</module>
+        <module>transactions</module>
       </modules>
     </profile>
     <profile>
@@ -89,7 +76,7 @@
       <modules>
         <module>host-applications</module>
         <module>kotlin</module>
-        <module>outbox</module>
+        <module>transactions</module>
       </modules>
     </profile>
   </profiles>

@@ -9,7 +9,7 @@
   </parent>
   <artifactId>inlay-browser-tests</artifactId>
   <name>Inlay :: tests :: browser</name>
-  <description>The dashboard in Chromium, with the samples. Run ./mvnw package -DskipTests first, then ./mvnw -Pbrowser -pl tests/browser verify</description>
+  <description>The dashboard in Chromium, with the samples. Run ./mvnw package -DskipTests first, then ./mvnw -Pe2e -pl tests/browser verify</description>
 
   <properties>
     <axe.version>4.14.1</axe.version>

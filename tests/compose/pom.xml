@@ -9,7 +9,7 @@
   </parent>
   <artifactId>inlay-compose-tests</artifactId>
   <name>Inlay :: tests :: compose</name>
-  <description>The samples with Docker Compose. Needs Docker: ./mvnw -Pcompose -pl tests/compose verify</description>
+  <description>The samples with Docker Compose. Needs Docker: ./mvnw -Pe2e -pl tests/compose verify</description>
 
   <dependencies>
     <dependency>

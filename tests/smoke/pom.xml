@@ -55,8 +55,8 @@
 
   <profiles>
     <profile>
-      <!-- Run ./mvnw package -DskipTests to build the artifacts, then ./mvnw -Psmoke -pl tests/smoke verify. -->
-      <id>smoke</id>
+      <!-- Run ./mvnw package -DskipTests to build the artifacts, then ./mvnw -Pe2e -pl tests/smoke verify. -->
+      <id>e2e</id>
       <properties>
         <skipTests>false</skipTests>
       </properties>

@@ -7,8 +7,8 @@
     <artifactId>inlay-tests</artifactId>
     <version>${revision}</version>
   </parent>
-  <artifactId>inlay-outbox-tests</artifactId>
-  <name>Inlay :: tests :: outbox</name>
+  <artifactId>inlay-transaction-tests</artifactId>
+  <name>Inlay :: tests :: transactions</name>
   <description>The outbox, the inbox and state in the transactions of applications with JPA and R2DBC, on Spring Boot 4 or with -Pboot3 on Spring Boot 3.5</description>
 
   <properties>

@@ -52,7 +52,7 @@ class GettingStartedTests {
     @BeforeAll
     static void install() {
         assertThat(TestSettings.of("KUBECONFIG"))
-                .as("KUBECONFIG (expected: a cluster whose nodes have the images, see tests/cluster/README.md)")
+                .as("KUBECONFIG (expected: a cluster whose nodes have the images, see tests/kubernetes/README.md)")
                 .isPresent();
         run("git archive " + RELEASE + " k8s | tar -x -C " + released);
         cluster = ControlPlane.connectToEmptyCluster();

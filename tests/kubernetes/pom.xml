@@ -7,8 +7,8 @@
     <artifactId>inlay-tests</artifactId>
     <version>${revision}</version>
   </parent>
-  <artifactId>inlay-cluster-tests</artifactId>
-  <name>Inlay :: tests :: cluster</name>
+  <artifactId>inlay-kubernetes-tests</artifactId>
+  <name>Inlay :: tests :: kubernetes</name>
   <description>Tests that install Inlay on a real Kubernetes cluster</description>
 
   <properties>
@@ -53,7 +53,7 @@
 
   <profiles>
     <profile>
-      <!-- KUBECONFIG=… ./mvnw -Pe2e -pl tests/cluster verify, see README.md. -->
+      <!-- KUBECONFIG=… ./mvnw -Pe2e -pl tests/kubernetes verify, see README.md. -->
       <id>e2e</id>
       <properties>
         <skipTests>false</skipTests>

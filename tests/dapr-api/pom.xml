@@ -7,9 +7,9 @@
     <artifactId>inlay-tests</artifactId>
     <version>${revision}</version>
   </parent>
-  <artifactId>inlay-api-tests</artifactId>
-  <name>Inlay :: tests :: api</name>
-  <description>Tests of the gRPC API with generated stubs, Dapr's Java SDK and daprd</description>
+  <artifactId>inlay-dapr-api-tests</artifactId>
+  <name>Inlay :: tests :: dapr-api</name>
+  <description>Dapr's HTTP and gRPC API over network connections, also with Dapr's Java SDK and daprd</description>
 
   <dependencies>
     <dependency>
@@ -63,4 +63,21 @@
       <scope>test</scope>
     </dependency>
   </dependencies>
+
+  <build>
+    <plugins>
+      <plugin>
+        <groupId>org.apache.maven.plugins</groupId>
+        <artifactId>maven-surefire-plugin</artifactId>
+        <configuration>
+          <systemPropertyVariables>
+            <!-- HttpFuzzTests fails for a buffer that leaks. -->
+            <io.netty.leakDetection.level>paranoid</io.netty.leakDetection.level>
+            <!-- A leak is reported with the stack trace of its allocation; one for each access is slow. -->
+            <io.netty.leakDetection.targetRecords>0</io.netty.leakDetection.targetRecords>
+          </systemPropertyVariables>
+        </configuration>
+      </plugin>
+    </plugins>
+  </build>
 </project>

@@ -23,7 +23,7 @@ final class Outsider {
         cluster.apply(NAMESPACE, Cluster.manifest("outsider.yaml", Map.of()));
         cluster.awaitReady(NAMESPACE, "app", "outsider", 1, "1/1");
         Shell.run(EXEC + "-i -- sh -c 'mkdir -p /tmp/dev/inlay/e2e; cat >/tmp/dev/inlay/e2e/Load.class'"
-                + " <tests/cluster/target/test-classes/dev/inlay/e2e/Load.class");
+                + " <tests/kubernetes/target/test-classes/dev/inlay/e2e/Load.class");
     }
 
     /** Returns the body of a successful request; the arguments are those of wget. */

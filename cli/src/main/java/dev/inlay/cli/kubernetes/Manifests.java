@@ -153,8 +153,9 @@ final class Manifests {
     }
 
     private Stream<ManifestObject> workloads() {
-        return objects().filter(object -> KINDS.stream()
-                .anyMatch(kind -> kind.toLowerCase(Locale.ROOT).equals(object.kind())));
+        return objects()
+                .filter(object -> KINDS.stream()
+                        .anyMatch(kind -> kind.toLowerCase(Locale.ROOT).equals(object.kind())));
     }
 
     private Stream<ManifestObject> objects() {

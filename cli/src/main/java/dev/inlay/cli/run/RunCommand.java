@@ -175,8 +175,7 @@ public final class RunCommand implements Callable<Integer> {
             terminal.warning("Ignored, because the template contains all settings: " + String.join(", ", ignored));
         }
         RunTemplate template = file.equals("-")
-                ? TemplateReader.readText(
-                        TextFiles.decode(System.in.readAllBytes()), workingDirectory, this::warn)
+                ? TemplateReader.readText(TextFiles.decode(System.in.readAllBytes()), workingDirectory, this::warn)
                 : TemplateReader.readFile(workingDirectory.resolve(file).normalize(), this::warn);
         if (isOnKubernetes) {
             return ClusterTemplate.run(template, environment, terminal, deployer);
@@ -290,9 +289,10 @@ public final class RunCommand implements Callable<Integer> {
         Supervisor supervisor = new Supervisor(
                 terminal,
                 controlPlane.isPresent() && isTraced()
-                        ? announcing(registeringStarter, plans, () -> controlPlaneStarter
-                                .orElseThrow()
-                                .announce(controlPlane.get()))
+                        ? announcing(
+                                registeringStarter,
+                                plans,
+                                () -> controlPlaneStarter.orElseThrow().announce(controlPlane.get()))
                         : registeringStarter,
                 gracePeriod);
         ShutdownHandler shutdown = ShutdownHandler.register(supervisor::requestStop);

@@ -105,8 +105,10 @@ class ProjectCheckTests {
 
         findings();
 
-        assertThat(requests).singleElement().satisfies(request -> assertThat(request.resources())
-                .containsExactly(Path.of("components/store.yaml")));
+        assertThat(requests)
+                .singleElement()
+                .satisfies(
+                        request -> assertThat(request.resources()).containsExactly(Path.of("components/store.yaml")));
     }
 
     @Test

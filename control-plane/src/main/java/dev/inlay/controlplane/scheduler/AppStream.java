@@ -1,11 +1,11 @@
 package dev.inlay.controlplane.scheduler;
 
-import dev.inlay.internal.job.model.QueueTarget;
 import com.google.protobuf.Any;
 import dev.inlay.internal.job.model.ExtraFields;
 import dev.inlay.internal.job.model.JobKeys;
 import dev.inlay.internal.job.model.JobTimes;
 import dev.inlay.internal.job.model.MethodOffer;
+import dev.inlay.internal.job.model.QueueTarget;
 import dev.inlay.internal.job.trigger.Limit;
 import dev.inlay.internal.job.trigger.Outlet;
 import dev.inlay.internal.job.trigger.TriggerDelivery;
@@ -124,7 +124,9 @@ final class AppStream implements StreamObserver<WatchJobsRequest>, Outlet {
 
     private static Limit limit(String namespace, ConcurrencyLimit limit) {
         return new Limit(
-                new QueueTarget.ActorType(namespace, limit.getActor().getType()), limit.getName(), limit.getMaxConcurrent());
+                new QueueTarget.ActorType(namespace, limit.getActor().getType()),
+                limit.getName(),
+                limit.getMaxConcurrent());
     }
 
     private static Set<QueueTarget> targets(WatchJobsRequestInitial initial) {
@@ -137,7 +139,8 @@ final class AppStream implements StreamObserver<WatchJobsRequest>, Outlet {
             targets.add(new QueueTarget.Application(initial.getNamespace(), initial.getAppId()));
         }
         if (accepted.isEmpty() || accepted.contains(JobTargetType.JOB_TARGET_TYPE_ACTOR_REMINDER)) {
-            initial.getActorTypesList().forEach(type -> targets.add(new QueueTarget.ActorType(initial.getNamespace(), type)));
+            initial.getActorTypesList()
+                    .forEach(type -> targets.add(new QueueTarget.ActorType(initial.getNamespace(), type)));
         }
         return targets;
     }

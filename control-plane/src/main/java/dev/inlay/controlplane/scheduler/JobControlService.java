@@ -1,8 +1,8 @@
 package dev.inlay.controlplane.scheduler;
 
-import dev.inlay.internal.job.model.QueueTarget;
 import dev.inlay.internal.job.control.ApplicationStore;
 import dev.inlay.internal.job.control.ControlCall;
+import dev.inlay.internal.job.model.QueueTarget;
 import dev.inlay.internal.job.model.SchedulerDocuments;
 import dev.inlay.internal.job.store.JobStore;
 import dev.inlay.internal.job.trigger.TriggerLoop;

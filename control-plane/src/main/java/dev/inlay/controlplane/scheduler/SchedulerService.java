@@ -1,9 +1,9 @@
 package dev.inlay.controlplane.scheduler;
 
-import dev.inlay.internal.job.model.QueueTarget;
 import com.google.protobuf.Message;
 import dev.inlay.internal.job.model.JobKeys;
 import dev.inlay.internal.job.model.JobTimes;
+import dev.inlay.internal.job.model.QueueTarget;
 import dev.inlay.internal.job.store.JobStore;
 import dev.inlay.internal.job.store.ListTooLongException;
 import dev.inlay.internal.job.store.StoreException;

@@ -1,11 +1,11 @@
 package dev.inlay.controlplane.scheduler;
 
-import dev.inlay.internal.job.model.QueueTarget;
 import com.google.protobuf.Any;
 import dev.inlay.controlplane.scheduler.store.InMemoryJobs;
 import dev.inlay.internal.job.model.JobKeys;
 import dev.inlay.internal.job.model.JobTimes;
 import dev.inlay.internal.job.model.MethodOffer;
+import dev.inlay.internal.job.model.QueueTarget;
 import dev.inlay.internal.job.model.Trigger;
 import dev.inlay.internal.job.store.JobStore;
 import dev.inlay.internal.job.trigger.Outlet;

@@ -1,6 +1,5 @@
 package dev.inlay.controlplane.scheduler;
 
-import dev.inlay.internal.job.model.QueueTarget;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
@@ -14,6 +13,7 @@ import dev.inlay.controlplane.scheduler.store.JdbcJobStore;
 import dev.inlay.controlplane.scheduler.store.TestDatabase;
 import dev.inlay.internal.job.model.DocumentStore;
 import dev.inlay.internal.job.model.JobKeys;
+import dev.inlay.internal.job.model.QueueTarget;
 import dev.inlay.internal.job.model.SchedulerDocuments;
 import dev.inlay.internal.job.model.SearchTags;
 import dev.inlay.internal.job.model.TaskNames;
@@ -345,7 +345,7 @@ class StoredSchedulerTests {
                 .isEqualTo(new Trigger(
                         target + name,
                         trigger.generation(),
-QueueTarget.parse(target),
+                        QueueTarget.parse(target),
                         progress,
                         TextFormat.parse(definition, NamedJob.class),
                         trigger.dataBytes()));

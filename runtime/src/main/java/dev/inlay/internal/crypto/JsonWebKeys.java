@@ -1,6 +1,5 @@
 package dev.inlay.internal.crypto;
 
-import java.io.IOException;
 import com.nimbusds.jose.JOSEException;
 import com.nimbusds.jose.jwk.JWK;
 import com.nimbusds.jose.jwk.KeyUse;
@@ -8,6 +7,7 @@ import com.nimbusds.jose.jwk.OctetSequenceKey;
 import com.nimbusds.jose.jwk.RSAKey;
 import com.nimbusds.jose.util.JSONObjectUtils;
 import dev.inlay.internal.file.TextFiles;
+import java.io.IOException;
 import java.security.Key;
 import java.text.ParseException;
 import java.util.HashMap;

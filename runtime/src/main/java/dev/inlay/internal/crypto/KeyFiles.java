@@ -1,8 +1,8 @@
 package dev.inlay.internal.crypto;
 
-import java.io.IOException;
 import dev.inlay.internal.file.TextFiles;
 import dev.inlay.internal.identity.Pem;
+import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.security.GeneralSecurityException;
 import java.security.Key;
@@ -28,9 +28,7 @@ public final class KeyFiles {
      */
     public static LocalKey parse(String name, String fileName, byte[] content) throws GeneralSecurityException {
         boolean mayBeRaw = AES_KEY_SIZES.contains(content.length);
-        String text = mayBeRaw
-                ? new String(content, StandardCharsets.ISO_8859_1)
-                : textOf(name, content);
+        String text = mayBeRaw ? new String(content, StandardCharsets.ISO_8859_1) : textOf(name, content);
         String file = fileName.toLowerCase(Locale.ROOT);
         if (text.isEmpty()) {
             throw LocalKey.unusable(name, "is empty");

@@ -1,6 +1,5 @@
 package dev.inlay.internal.endpoint;
 
-import dev.inlay.internal.job.model.EnvelopeCodec;
 import static dev.inlay.internal.endpoint.ProtobufJson.PRINTER;
 import static dev.inlay.internal.endpoint.ProtobufJson.TYPES;
 
@@ -15,6 +14,7 @@ import dev.inlay.error.InlayException;
 import dev.inlay.error.JobError;
 import dev.inlay.internal.app.FailurePolicyMessages;
 import dev.inlay.internal.app.JobMessages;
+import dev.inlay.internal.job.model.EnvelopeCodec;
 import dev.inlay.internal.json.JsonText;
 import dev.inlay.internal.schedule.JobData;
 import dev.inlay.internal.schedule.JobKey;

@@ -5,8 +5,8 @@ import static org.assertj.core.api.Assertions.assertThatIOException;
 
 import java.io.IOException;
 import java.nio.charset.Charset;
-import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 class TextFilesTests {
@@ -16,7 +16,8 @@ class TextFilesTests {
     @ParameterizedTest
     @ValueSource(strings = {"UTF-8", "UTF-16LE", "UTF-16BE"})
     void aByteOrderMarkNamesTheEncoding(String encoding) throws IOException {
-        assertThat(TextFiles.decode(("\uFEFF" + TEXT).getBytes(Charset.forName(encoding)))).isEqualTo(TEXT);
+        assertThat(TextFiles.decode(("\uFEFF" + TEXT).getBytes(Charset.forName(encoding))))
+                .isEqualTo(TEXT);
     }
 
     @ParameterizedTest

@@ -181,8 +181,8 @@ class ArchitectureTests {
                     "dev.inlay.component.pluggable..",
                     "dev.inlay.controlplane..",
                     "dev.inlay.testkit.internal.controlplane..",
-"dev.inlay.protocol..",
-"dev.inlay.testkit.internal.classlist..")
+                    "dev.inlay.protocol..",
+                    "dev.inlay.testkit.internal.classlist..")
             .and()
             // The JobStore of Redis.
             .haveNameNotMatching("dev\\.inlay\\.component\\.redis\\.internal\\.\\w*(Job|FailedTriggers).*")
@@ -202,7 +202,12 @@ class ArchitectureTests {
             .arePublic()
             .and()
             .areDeclaredInClassesThat()
-            .resideOutsideOfPackages("dev.inlay.spring.internal.boot..", "dev.inlay.internal.endpoint", "dev.inlay.internal.json", "dev.inlay.samples..", "dev.inlay.protocol..")
+            .resideOutsideOfPackages(
+                    "dev.inlay.spring.internal.boot..",
+                    "dev.inlay.internal.endpoint",
+                    "dev.inlay.internal.json",
+                    "dev.inlay.samples..",
+                    "dev.inlay.protocol..")
             .should(notUseInSignature("com.fasterxml.jackson"))
             .because("the same jar must work with Jackson 2 in Spring Boot 3.5 and Jackson 3 in Spring Boot 4");
 

@@ -14,8 +14,8 @@ import org.junit.jupiter.api.Test;
 /** The runtime cannot see the modules that an application lacks, so it has a list of their types for its messages. */
 class ComponentTypesTests {
 
-    private static final Path LIST =
-            Path.of("..", "..", "runtime", "src", "main", "resources", "dev", "inlay", "internal", "component", "types.txt");
+    private static final Path LIST = Path.of(
+            "..", "..", "runtime", "src", "main", "resources", "dev", "inlay", "internal", "component", "types.txt");
 
     @Test
     void everyTypeIsListedWithItsModuleAndNoneAsLacking() throws IOException {

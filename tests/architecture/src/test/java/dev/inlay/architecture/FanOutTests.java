@@ -18,8 +18,8 @@ import org.junit.jupiter.api.Test;
 class FanOutTests {
 
     private static final Path ROOT = Path.of("..", "..");
-    private static final List<String> MODULES =
-            List.of("api", "runtime", "network", "components", "platform-starter", "control-plane", "dashboard", "sidecar");
+    private static final List<String> MODULES = List.of(
+            "api", "runtime", "network", "components", "platform-starter", "control-plane", "dashboard", "sidecar");
     private static final Pattern OPERATOR = Pattern.compile("\\.(flatMap|merge)(Sequential)?(DelayError)?\\(");
     private static final Pattern UNBOUNDED =
             Pattern.compile("\\s*(Integer\\.MAX_VALUE|(Math\\.max\\(1, )?\\w+\\.size\\(\\)\\)?)\\s*");

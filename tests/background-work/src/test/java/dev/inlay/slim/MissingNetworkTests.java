@@ -23,7 +23,8 @@ class MissingNetworkTests {
     private ApplicationContextRunner application() {
         return new ApplicationContextRunner()
                 .withConfiguration(AutoConfigurations.of(InlayAutoConfiguration.class))
-                .withPropertyValues("inlay.app-id=shop", "inlay.isolated=false", "inlay.state.path=" + folder.resolve("state.db"));
+                .withPropertyValues(
+                        "inlay.app-id=shop", "inlay.isolated=false", "inlay.state.path=" + folder.resolve("state.db"));
     }
 
     @ParameterizedTest
@@ -39,17 +40,20 @@ class MissingNetworkTests {
         "inlay.kubernetes.enabled=true, inlay-component-kubernetes"
     })
     void aPropertyThatNeedsAModuleFailsTheStartAndNamesIt(String property, String module) {
-        application().withPropertyValues(property).run(context -> assertThat(context)
-                .getFailure()
-                .rootCause()
-                .hasMessageContaining("dev.inlay:" + module));
+        application()
+                .withPropertyValues(property)
+                .run(context ->
+                        assertThat(context).getFailure().rootCause().hasMessageContaining("dev.inlay:" + module));
     }
 
     @Test
     void soDoesABeanThatInvokesOtherApplications() {
-        application().withPropertyValues("inlay.isolated=true").withBean(Caller.class).run(context -> assertThat(context)
-                .getFailure()
-                .rootCause()
-                .hasMessageContainingAll("Service invocation", "dev.inlay:inlay-network"));
+        application()
+                .withPropertyValues("inlay.isolated=true")
+                .withBean(Caller.class)
+                .run(context -> assertThat(context)
+                        .getFailure()
+                        .rootCause()
+                        .hasMessageContainingAll("Service invocation", "dev.inlay:inlay-network"));
     }
 }

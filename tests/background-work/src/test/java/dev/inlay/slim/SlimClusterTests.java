@@ -47,7 +47,8 @@ class SlimClusterTests {
     @Test
     void eachInstanceGetsTheResultsOfWorkflowsThatAreSpreadOverBoth() throws IOException {
         assertThat(ClassUtils.isPresent("io.netty.channel.Channel", null)).isFalse();
-        try (EmbeddedPostgres postgres = EmbeddedPostgres.builder().setPGStartupWait(LIMIT).start();
+        try (EmbeddedPostgres postgres =
+                        EmbeddedPostgres.builder().setPGStartupWait(LIMIT).start();
                 ConfigurableApplicationContext first = start(postgres);
                 ConfigurableApplicationContext second = start(postgres)) {
             ManagedRuntime runtime = ManagedRuntime.of(first.getBean(InlayRuntime.class));
@@ -55,9 +56,11 @@ class SlimClusterTests {
 
             for (int number = 0; number < 20; number++) {
                 int input = number;
-String id = first.getBean(BlockingWorkflowClient.class).start(Doubling.class, "w" + number, workflow -> workflow.run(input));
+                String id = first.getBean(BlockingWorkflowClient.class)
+                        .start(Doubling.class, "w" + number, workflow -> workflow.run(input));
 
-                assertThat(second.getBean(BlockingWorkflowClient.class).result(id, Integer.class)).isEqualTo(2 * number);
+                assertThat(second.getBean(BlockingWorkflowClient.class).result(id, Integer.class))
+                        .isEqualTo(2 * number);
             }
         }
     }

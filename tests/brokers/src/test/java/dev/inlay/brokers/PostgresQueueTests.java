@@ -1,6 +1,5 @@
 package dev.inlay.brokers;
 
-import dev.inlay.internal.job.model.QueueTarget;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -10,6 +9,7 @@ import com.google.protobuf.Any;
 import dev.inlay.component.postgres.internal.PostgresClusterStoreFactory;
 import dev.inlay.internal.cluster.ClusterStore;
 import dev.inlay.internal.job.model.Micros;
+import dev.inlay.internal.job.model.QueueTarget;
 import dev.inlay.internal.job.model.TaskNames;
 import dev.inlay.internal.job.model.TaskTable;
 import dev.inlay.internal.job.model.Trigger;

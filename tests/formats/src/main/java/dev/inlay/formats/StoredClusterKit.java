@@ -1,6 +1,5 @@
 package dev.inlay.formats;
 
-import dev.inlay.internal.job.model.QueueTarget;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -21,6 +20,7 @@ import dev.inlay.internal.cluster.MemberStore.Acknowledgement;
 import dev.inlay.internal.cluster.MemberStore.Row;
 import dev.inlay.internal.cluster.MemberStore.Snapshot;
 import dev.inlay.internal.identity.Pem;
+import dev.inlay.internal.job.model.QueueTarget;
 import dev.inlay.internal.job.model.Trigger;
 import dev.inlay.internal.job.scheduler.ClusterJobScheduler;
 import dev.inlay.internal.job.store.JobStore;

@@ -82,9 +82,11 @@ class ChaosTests {
 
         cluster.client().resource(killed).withGracePeriod(0).delete();
 
-        eventually().until(() -> cluster.pods("dapr-system", "app", deployment).stream()
-                .noneMatch(pod ->
-                        pod.getMetadata().getName().equals(killed.getMetadata().getName())));
+        eventually()
+                .until(() -> cluster.pods("dapr-system", "app", deployment).stream()
+                        .noneMatch(pod -> pod.getMetadata()
+                                .getName()
+                                .equals(killed.getMetadata().getName())));
         cluster.awaitReady("dapr-system", "app", deployment, 1, "1/1");
         eventually().until(() -> lastOrder(NODE) > before + 3);
         eventually().until(() -> lastOrder(EMBEDDED) > embeddedBefore + 3);

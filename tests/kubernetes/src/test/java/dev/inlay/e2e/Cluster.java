@@ -82,10 +82,11 @@ final class Cluster implements AutoCloseable {
 
     /** Applies YAML documents in a namespace. */
     void apply(String namespace, String yaml) {
-        resources(yaml).forEach(resource -> client.resource(resource)
-                .inNamespace(namespace)
-                .forceConflicts()
-                .serverSideApply());
+        resources(yaml)
+                .forEach(resource -> client.resource(resource)
+                        .inNamespace(namespace)
+                        .forceConflicts()
+                        .serverSideApply());
     }
 
     /** Applies YAML documents with cluster-scoped resources. */
@@ -124,13 +125,14 @@ final class Cluster implements AutoCloseable {
      * @param readiness the expected value of kubectl's column READY, such as 2/2
      */
     List<Pod> awaitReady(String namespace, String label, String value, int count, String readiness) {
-        eventually().untilAsserted(() -> assertThat(pods(namespace, label, value))
-                .as("pods %s=%s in %s", label, value, namespace)
-                .hasSize(count)
-                .allSatisfy(pod -> assertThat(readiness(pod))
-                        .as(() -> pod.getMetadata().getName() + " "
-                                + pod.getStatus().getPhase())
-                        .isEqualTo(readiness)));
+        eventually()
+                .untilAsserted(() -> assertThat(pods(namespace, label, value))
+                        .as("pods %s=%s in %s", label, value, namespace)
+                        .hasSize(count)
+                        .allSatisfy(pod -> assertThat(readiness(pod))
+                                .as(() -> pod.getMetadata().getName() + " "
+                                        + pod.getStatus().getPhase())
+                                .isEqualTo(readiness)));
         return pods(namespace, label, value);
     }
 

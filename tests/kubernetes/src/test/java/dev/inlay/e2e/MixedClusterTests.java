@@ -135,11 +135,12 @@ class MixedClusterTests {
     private static void verifyCallsBetween(List<String> applications) {
         for (String caller : applications) {
             for (String callee : applications) {
-                eventually().untilAsserted(() -> assertThat(
-                                Http.get(cluster, pod(caller), 3500, "/v1.0/invoke/" + callee + "/method/ports")
-                                        .statusCode())
-                        .as(caller + " calls " + callee)
-                        .isEqualTo(200));
+                eventually()
+                        .untilAsserted(() -> assertThat(
+                                        Http.get(cluster, pod(caller), 3500, "/v1.0/invoke/" + callee + "/method/ports")
+                                                .statusCode())
+                                .as(caller + " calls " + callee)
+                                .isEqualTo(200));
             }
         }
     }

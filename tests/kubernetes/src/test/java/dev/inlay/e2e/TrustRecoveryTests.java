@@ -127,9 +127,11 @@ class TrustRecoveryTests {
         var bundle = cluster.client().configMaps().inNamespace(SYSTEM).withName(TRUST_BUNDLE);
         switch (change) {
             case "edited" ->
-                edit(bundle, map -> new ConfigMapBuilder(map)
-                        .addToData(ROOT_CERTIFICATES, "changed")
-                        .build());
+                edit(
+                        bundle,
+                        map -> new ConfigMapBuilder(map)
+                                .addToData(ROOT_CERTIFICATES, "changed")
+                                .build());
             case "emptied" ->
                 edit(bundle, map -> new ConfigMapBuilder(map).withData(Map.of()).build());
             default -> bundle.delete();
@@ -145,12 +147,14 @@ class TrustRecoveryTests {
     @ValueSource(strings = {"operator.dapr.io", "sentry.inlay.dev"})
     @Order(4)
     void electsANewLeader(String name) {
-        edit(cluster.client().leases().inNamespace(SYSTEM).withName(name), lease -> new LeaseBuilder(lease)
-                .editSpec()
-                .withHolderIdentity("pod-that-does-not-exist")
-                .withRenewTime(ZonedDateTime.now(ZoneOffset.UTC))
-                .endSpec()
-                .build());
+        edit(
+                cluster.client().leases().inNamespace(SYSTEM).withName(name),
+                lease -> new LeaseBuilder(lease)
+                        .editSpec()
+                        .withHolderIdentity("pod-that-does-not-exist")
+                        .withRenewTime(ZonedDateTime.now(ZoneOffset.UTC))
+                        .endSpec()
+                        .build());
 
         withinTwentySeconds().until(() -> hasLeader(name, Instant.EPOCH));
 

@@ -169,11 +169,12 @@ class WalkthroughTests {
         Pod node = pod("node");
 
         assertThat(Http.get(cluster, node, 3000, "/ports").body()).contains("3500", "50001");
-        eventually().untilAsserted(() -> assertThat(cluster.log(node, "node"))
-                .contains(
-                        Samples.receiverStarted(),
-                        "Got a new order! Order ID: ",
-                        "Successfully persisted state for Order ID: "));
+        eventually()
+                .untilAsserted(() -> assertThat(cluster.log(node, "node"))
+                        .contains(
+                                Samples.receiverStarted(),
+                                "Got a new order! Order ID: ",
+                                "Successfully persisted state for Order ID: "));
     }
 
     @Test
@@ -182,13 +183,14 @@ class WalkthroughTests {
     void roundTrip() {
         cluster.scale(LAB, "pythonapp", 0);
         // A pod that is being deleted still sends orders.
-        eventually().until(() -> cluster.client()
-                .pods()
-                .inNamespace(LAB)
-                .withLabel("app", "python")
-                .list()
-                .getItems()
-                .isEmpty());
+        eventually()
+                .until(() -> cluster.client()
+                        .pods()
+                        .inNamespace(LAB)
+                        .withLabel("app", "python")
+                        .list()
+                        .getItems()
+                        .isEmpty());
         Pod node = pod("node");
 
         eventually().untilAsserted(() -> {
@@ -400,12 +402,13 @@ class WalkthroughTests {
     @DisplayName("F uninstall -k --all removes all resources, and new pods start without a sidecar")
     void uninstall() {
         assertThat(Cli.inlay("uninstall", "-k", "--all")).satisfies(ControlPlane::hasSucceeded);
-        eventually().until(() -> cluster.client()
-                .pods()
-                .inNamespace(SYSTEM)
-                .list()
-                .getItems()
-                .isEmpty());
+        eventually()
+                .until(() -> cluster.client()
+                        .pods()
+                        .inNamespace(SYSTEM)
+                        .list()
+                        .getItems()
+                        .isEmpty());
         assertThat(ControlPlane.installedResources(cluster)).isEmpty();
 
         cluster.client().pods().inNamespace(LAB).withLabel("app", "node").delete();

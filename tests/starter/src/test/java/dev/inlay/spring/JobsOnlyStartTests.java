@@ -141,20 +141,26 @@ class JobsOnlyStartTests {
 
         assertThat(added)
                 .anyMatch(jar -> jar.contains("protobuf"))
-                .noneMatch(Pattern.compile("grpc|netty|network|redis|lettuce|kubernetes|prometheus").asPredicate())
+                .noneMatch(Pattern.compile("grpc|netty|network|redis|lettuce|kubernetes|prometheus")
+                        .asPredicate())
                 .hasSizeLessThanOrEqualTo(MAX_JARS);
     }
 
     private static Path builtFolder(String application) {
         return Path.of(
-                "../startup-applications", application, "target", SpringBootVersion.getVersion().startsWith("3.") ? "boot3" : "");
+                "../startup-applications",
+                application,
+                "target",
+                SpringBootVersion.getVersion().startsWith("3.") ? "boot3" : "");
     }
 
     /** A module of Inlay may be a folder of classes, so each entry is the end of its path. */
     private static List<String> jarsOf(String application) throws IOException {
-        return Stream.of(Files.readString(builtFolder(application).resolve("runtime.classpath")).split(File.pathSeparator))
+        return Stream.of(Files.readString(builtFolder(application).resolve("runtime.classpath"))
+                        .split(File.pathSeparator))
                 .map(Path::of)
-                .map(path -> path.subpath(path.getNameCount() - 3, path.getNameCount()).toString())
+                .map(path -> path.subpath(path.getNameCount() - 3, path.getNameCount())
+                        .toString())
                 .toList();
     }
 

@@ -47,19 +47,16 @@ enum Call {
 
     /** The names of the group's calls that have had their effect. */
     Stream<String> effects(Office.Clients clients, String group) {
-        Stream<String> all =
-                switch (this) {
-                    case TASK, EVENT, START -> arrivals(this + " ");
-                    case TASK_WITH_KEY -> arrivals(TASK + " " + KEYED);
-                    case JOB -> clients.jobs().list().stream().map(ScheduledJob::name);
-                    case SIGNAL -> clients.workflows().query(Mailbox.class, group, Mailbox::letters).stream();
-                    case STATE ->
-                        arrivals("saved ")
-                                .filter(name -> name.startsWith(group + " ")
-                                        && clients.state()
-                                                .get(name, Boolean.class)
-                                                .isPresent());
-                };
+        Stream<String> all = switch (this) {
+            case TASK, EVENT, START -> arrivals(this + " ");
+            case TASK_WITH_KEY -> arrivals(TASK + " " + KEYED);
+            case JOB -> clients.jobs().list().stream().map(ScheduledJob::name);
+            case SIGNAL -> clients.workflows().query(Mailbox.class, group, Mailbox::letters).stream();
+            case STATE ->
+                arrivals("saved ")
+                        .filter(name -> name.startsWith(group + " ")
+                                && clients.state().get(name, Boolean.class).isPresent());
+        };
         return all.filter(name -> name.startsWith(group + " "));
     }
 

@@ -184,9 +184,10 @@ record Office(String url, ConfigurableApplicationContext context) implements Aut
         JdbcTemplate sql = sql();
         await().atMost(LIMIT)
                 .until(() -> sql.queryForList("SELECT id FROM inlay_outbox").isEmpty());
-        await().atMost(LIMIT).untilAsserted(() -> assertThat(call.effects(clients(), group))
-                .as(call.name())
-                .containsAll(expected));
+        await().atMost(LIMIT)
+                .untilAsserted(() -> assertThat(call.effects(clients(), group))
+                        .as(call.name())
+                        .containsAll(expected));
         assertThat(call.effects(clients(), group)).as(call.name()).containsExactlyInAnyOrderElementsOf(expected);
     }
 

@@ -111,8 +111,10 @@ record SpringCases(Office office) {
                 phase.run(
                         office.context(),
                         manager,
-                        () -> inService(each, manager, () -> Stream.of(Call.values())
-                                .forEach(call -> call.make(office.clients(), name))));
+                        () -> inService(
+                                each,
+                                manager,
+                                () -> Stream.of(Call.values()).forEach(call -> call.make(office.clients(), name))));
                 if (each.isStored()) {
                     stored.add(name);
                 }

@@ -1,7 +1,7 @@
 package dev.inlay.controlplane.scheduler.admin;
 
-import dev.inlay.internal.job.model.QueueTarget;
 import dev.inlay.internal.job.model.JobKeys;
+import dev.inlay.internal.job.model.QueueTarget;
 import dev.inlay.internal.placement.InternalActorTypes;
 import dev.inlay.protocol.internal.scheduler.NamedJob;
 import dev.inlay.protocol.internal.scheduler.TargetActorReminder;
@@ -39,7 +39,8 @@ final class JobPaths {
         String[] parts = path.split("/", -1);
         return switch (form(parts)) {
             case "app/*/*" -> new QueueTarget.Application(namespace, parts[1]).text() + parts[2];
-            case "actor/*/*/*" -> new QueueTarget.ActorType(namespace, parts[1]).text() + parts[2] + SEPARATOR + parts[3];
+            case "actor/*/*/*" ->
+                new QueueTarget.ActorType(namespace, parts[1]).text() + parts[2] + SEPARATOR + parts[3];
             case "workflow/*/*/*" -> internal(namespace, parts[1], "workflow") + parts[2] + SEPARATOR + parts[3];
             case "activity/*/*" -> internal(namespace, parts[1], "activity") + parts[2] + SEPARATOR + "run-activity";
             default ->
@@ -81,6 +82,7 @@ final class JobPaths {
     }
 
     private static String internal(String namespace, String appId, String kind) {
-        return new QueueTarget.ActorType(namespace, InternalActorTypes.PREFIX + namespace + "." + appId + "." + kind).text();
+        return new QueueTarget.ActorType(namespace, InternalActorTypes.PREFIX + namespace + "." + appId + "." + kind)
+                .text();
     }
 }

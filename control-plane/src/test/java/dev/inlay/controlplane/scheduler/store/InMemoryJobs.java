@@ -1,10 +1,10 @@
 package dev.inlay.controlplane.scheduler.store;
 
-import dev.inlay.internal.job.model.QueueTarget;
 import com.google.protobuf.Any;
 import dev.inlay.internal.job.model.DocumentStore;
 import dev.inlay.internal.job.model.JobKeys;
 import dev.inlay.internal.job.model.KeyRange;
+import dev.inlay.internal.job.model.QueueTarget;
 import dev.inlay.internal.job.model.Trigger;
 import dev.inlay.internal.job.store.FailedTriggerStore;
 import dev.inlay.internal.job.store.JobListing;
@@ -287,8 +287,9 @@ public final class InMemoryJobs {
                     .map(Row::queue)
                     .filter(queue -> queue.startsWith(TARGET))
                     .map(queue -> QueueTarget.parse(queue.substring(TARGET.length())))
-                    .map(target ->
-                            target instanceof QueueTarget.Key ? target.asMethod().withAnyKey() : target)
+                    .map(target -> target instanceof QueueTarget.Key
+                            ? target.asMethod().withAnyKey()
+                            : target)
                     .distinct()
                     .toList());
         }
@@ -403,7 +404,10 @@ public final class InMemoryJobs {
         public Mono<Backlog> backlog(QueueTarget target, int limit) {
             return call(() -> {
                 List<Instant> due = rows.values().stream()
-                        .filter(row -> row.queue().startsWith(TARGET) && QueueTarget.parse(row.queue().substring(TARGET.length())).withoutKey().equals(target))
+                        .filter(row -> row.queue().startsWith(TARGET)
+                                && QueueTarget.parse(row.queue().substring(TARGET.length()))
+                                        .withoutKey()
+                                        .equals(target))
                         .map(Row::dueAt)
                         .sorted()
                         .limit(limit)

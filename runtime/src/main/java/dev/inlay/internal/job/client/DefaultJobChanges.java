@@ -1,9 +1,9 @@
 package dev.inlay.internal.job.client;
 
-import dev.inlay.internal.job.model.EnvelopeCodec;
 import dev.inlay.error.ErrorCode.GrpcStatus;
 import dev.inlay.error.InlayException;
 import dev.inlay.error.JobError;
+import dev.inlay.internal.job.model.EnvelopeCodec;
 import dev.inlay.internal.job.model.TaskTable;
 import dev.inlay.internal.pubsub.TurnMessages;
 import dev.inlay.internal.schedule.JobSpec;
@@ -81,7 +81,12 @@ record DefaultJobChanges(DefaultJobClient immediate, TimeSource time) implements
             String dataType = JobChange.dataTypeOf(stored);
             return change.applyTo(immediate.writer(), dataType)
                     // The entry that was written at the call may have been swept while the task waited in the outbox.
-                    .doOnSuccess(done -> immediate.handlers().tasks().indexLabel(change.name(), EnvelopeCodec.decodeBeginning(dataType).label()))
+                    .doOnSuccess(done -> immediate
+                            .handlers()
+                            .tasks()
+                            .indexLabel(
+                                    change.name(),
+                                    EnvelopeCodec.decodeBeginning(dataType).label()))
                     .onErrorResume(DefaultJobChanges::isInvalid, error -> {
                         LOG.error(
                                 "The committed change of the job '{}' is skipped: {}",

@@ -1,15 +1,14 @@
 package dev.inlay.internal.job.client;
 
-import dev.inlay.internal.schedule.JobSpec;
-import dev.inlay.internal.job.model.EnvelopeCodec;
-import dev.inlay.internal.job.model.TaskEnvelope;
 import dev.inlay.codec.JsonCodec;
 import dev.inlay.codec.TypeRef;
 import dev.inlay.codec.TypedValue;
 import dev.inlay.error.JobError;
 import dev.inlay.internal.app.JobMessages;
 import dev.inlay.internal.contract.Contracts;
+import dev.inlay.internal.job.model.EnvelopeCodec;
 import dev.inlay.internal.job.model.ReservedJobs;
+import dev.inlay.internal.job.model.TaskEnvelope;
 import dev.inlay.internal.job.model.TaskNames;
 import dev.inlay.internal.job.run.JobDefinition;
 import dev.inlay.internal.job.run.JobRegistry;
@@ -20,6 +19,7 @@ import dev.inlay.internal.schedule.JobData;
 import dev.inlay.internal.schedule.JobHandler;
 import dev.inlay.internal.schedule.JobKey;
 import dev.inlay.internal.schedule.JobScheduler;
+import dev.inlay.internal.schedule.JobSpec;
 import dev.inlay.internal.schedule.JobTarget;
 import dev.inlay.internal.support.CallerErrors;
 import dev.inlay.job.BlockingJobClient;
@@ -121,8 +121,7 @@ record DefaultJobClient(
         });
     }
 
-    <T> JobSpec task(
-            Class<T> type, TaskCall<T> call, TaskOptions options, TaskEnvelope ofCaller, ContextView caller) {
+    <T> JobSpec task(Class<T> type, TaskCall<T> call, TaskOptions options, TaskEnvelope ofCaller, ContextView caller) {
         TaskRecorder.Recorded recorded = handlers.tasks().record(type, call);
         JobDefinition method = recorded.method();
         String name = TaskLabels.nameOf(method.name(), options);
@@ -131,7 +130,8 @@ record DefaultJobClient(
                 name,
                 options.schedule().withFailurePolicy(method.policy().fallback()),
                 new JobData(
-                        EnvelopeCodec.encode(TaskLabels.addTo(withKeys, name, options, handlers).withStamp(handlers.tasks().stampOf(method))),
+                        EnvelopeCodec.encode(TaskLabels.addTo(withKeys, name, options, handlers)
+                                .withStamp(handlers.tasks().stampOf(method))),
                         recorded.arguments()));
         TaskListener listener = handlers.tasks().listener();
         if (listener != null) {

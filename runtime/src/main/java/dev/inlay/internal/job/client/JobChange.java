@@ -1,8 +1,8 @@
 package dev.inlay.internal.job.client;
 
-import dev.inlay.internal.job.model.EnvelopeCodec;
 import dev.inlay.codec.JsonCodec;
 import dev.inlay.internal.format.NewerFormatException;
+import dev.inlay.internal.job.model.EnvelopeCodec;
 import dev.inlay.internal.job.model.TaskNames;
 import dev.inlay.internal.schedule.JobData;
 import dev.inlay.internal.schedule.JobKey;

@@ -1,6 +1,5 @@
 package dev.inlay.internal.job.client;
 
-import dev.inlay.internal.job.model.EnvelopeCodec;
 import dev.inlay.internal.app.AppChannel;
 import dev.inlay.internal.app.JobCallbacks;
 import dev.inlay.internal.app.RouteHeader;
@@ -8,6 +7,7 @@ import dev.inlay.internal.app.Unreachable;
 import dev.inlay.internal.block.BlockContext;
 import dev.inlay.internal.call.RunAbortedException;
 import dev.inlay.internal.deadletter.KeptEvents;
+import dev.inlay.internal.job.model.EnvelopeCodec;
 import dev.inlay.internal.job.model.TaskNames;
 import dev.inlay.internal.job.model.TriggerAttempt;
 import dev.inlay.internal.job.run.ActiveRun;

@@ -20,7 +20,8 @@ record TaskKeys(ContextView caller) {
                     + " (cure: pass options such as TaskOptions.now().withConcurrencyKey(customerId))");
         }
         return envelope.withOptions(
-                concurrencyKey == null ? null : TaskNames.concurrencyKey(concurrencyKey), choice(method, task, options));
+                concurrencyKey == null ? null : TaskNames.concurrencyKey(concurrencyKey),
+                choice(method, task, options));
     }
 
     private OnDuplicate choice(JobDefinition method, String task, TaskOptions options) {

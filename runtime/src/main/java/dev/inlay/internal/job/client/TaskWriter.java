@@ -1,9 +1,9 @@
 package dev.inlay.internal.job.client;
 
-import dev.inlay.internal.job.model.EnvelopeCodec;
 import dev.inlay.error.JobError;
 import dev.inlay.internal.job.control.ControlCall;
 import dev.inlay.internal.job.model.DuplicateRule;
+import dev.inlay.internal.job.model.EnvelopeCodec;
 import dev.inlay.internal.job.run.JobRegistry;
 import dev.inlay.internal.job.run.SchedulerSupport;
 import dev.inlay.internal.job.run.TaskListener;

@@ -1,10 +1,10 @@
 package dev.inlay.internal.job.control;
 
-import dev.inlay.internal.job.model.QueueTarget;
 import dev.inlay.internal.encryption.Keyring;
 import dev.inlay.internal.job.model.DocumentStore;
 import dev.inlay.internal.job.model.JobKeys;
 import dev.inlay.internal.job.model.KeyRange;
+import dev.inlay.internal.job.model.QueueTarget;
 import dev.inlay.internal.job.store.JobListing;
 import dev.inlay.internal.job.store.JobStore;
 import dev.inlay.internal.job.store.QueuedJob;

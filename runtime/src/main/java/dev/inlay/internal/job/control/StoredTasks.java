@@ -1,7 +1,7 @@
 package dev.inlay.internal.job.control;
 
-import dev.inlay.internal.job.model.QueueTarget;
 import dev.inlay.internal.job.model.JobNameTable;
+import dev.inlay.internal.job.model.QueueTarget;
 import dev.inlay.internal.job.model.ReservedJobs;
 import dev.inlay.internal.job.model.TaskNames;
 import dev.inlay.internal.job.model.Trigger;
@@ -96,10 +96,13 @@ final class StoredTasks {
     /** The queues in which due jobs wait for a method, without those of concurrency keys. */
     Flux<String> parkedQueues() {
         String ofApplication = QueueNames.parked(store.target());
-        return Flux.just(ofApplication, QueueNames.PARKED_FOR_METHOD + store.target().text())
+        return Flux.just(
+                        ofApplication,
+                        QueueNames.PARKED_FOR_METHOD + store.target().text())
                 .concatMap(listing::queues)
                 .concatMapIterable(queues -> queues)
-                .filter(queue -> filter.hasMethod(QueueNames.targetOf(queue).asMethod().name()))
+                .filter(queue ->
+                        filter.hasMethod(QueueNames.targetOf(queue).asMethod().name()))
                 .concatWithValues(ofApplication);
     }
 

@@ -83,7 +83,9 @@ final class TaskCounter {
     private Flux<Counted> backlogs() {
         return tasks.parkedQueues()
                 .map(QueueNames::targetOf)
-                .concatWith(new TaskLookup(store).methods().map(method -> store.target().taskMethod(method)))
+                .concatWith(new TaskLookup(store)
+                        .methods()
+                        .map(method -> store.target().taskMethod(method)))
                 .distinct()
                 .filter(target -> filter.hasMethod(methodOf(target)))
                 .concatMap(target -> parkedFor(target).map(count -> limited(new Counted(methodOf(target), count))));

@@ -1,11 +1,11 @@
 package dev.inlay.internal.job.control;
 
-import dev.inlay.internal.job.model.EnvelopeCodec;
-import dev.inlay.internal.job.model.TaskEnvelope;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import dev.inlay.internal.app.JobMessages;
 import dev.inlay.internal.encryption.Ciphertext;
 import dev.inlay.internal.encryption.Keyring;
+import dev.inlay.internal.job.model.EnvelopeCodec;
+import dev.inlay.internal.job.model.TaskEnvelope;
 import dev.inlay.internal.job.model.TaskNames;
 import dev.inlay.internal.job.store.ListedData;
 import dev.inlay.internal.json.JsonText;
@@ -24,7 +24,6 @@ public record TaskText(
         @Nullable String key,
         @Nullable String label,
         @Nullable String arguments) {
-
 
     public static final TaskText NONE = new TaskText(null, null, null);
 
@@ -63,7 +62,8 @@ public record TaskText(
 
     private static TaskText of(String job, String dataType, @Nullable String arguments) {
         TaskEnvelope envelope = EnvelopeCodec.decodeBeginning(dataType);
-        return new TaskText(envelope.key() == null ? TaskNames.keyOf(job) : envelope.key(), envelope.label(), arguments);
+        return new TaskText(
+                envelope.key() == null ? TaskNames.keyOf(job) : envelope.key(), envelope.label(), arguments);
     }
 
     public TaskText mapArguments(UnaryOperator<String> change) {

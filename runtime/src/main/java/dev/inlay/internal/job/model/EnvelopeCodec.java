@@ -36,7 +36,12 @@ public final class EnvelopeCodec {
         put(entries, LABEL, envelope.label());
         put(entries, KEY, envelope.key());
         put(entries, CONCURRENCY_KEY, envelope.concurrencyKey());
-        put(entries, ON_DUPLICATE, envelope.onDuplicate() == OnDuplicate.DROP ? null : envelope.onDuplicate().name());
+        put(
+                entries,
+                ON_DUPLICATE,
+                envelope.onDuplicate() == OnDuplicate.DROP
+                        ? null
+                        : envelope.onDuplicate().name());
         entries.putAll(envelope.context());
         put(entries, ENCRYPTED, envelope.encryptedContext());
         return entries.isEmpty() ? "" : PREFIX + SchedulerDocuments.encode(entries);

@@ -1,10 +1,8 @@
 package dev.inlay.internal.job.run;
 
+import dev.inlay.internal.job.control.TaskText;
 import dev.inlay.internal.job.model.EnvelopeCodec;
 import dev.inlay.internal.job.model.TaskEnvelope;
-import dev.inlay.job.OnDuplicate;
-import java.util.stream.Stream;
-import dev.inlay.internal.job.control.TaskText;
 import dev.inlay.internal.job.model.TaskNames;
 import dev.inlay.internal.json.JsonText;
 import dev.inlay.internal.schedule.JobData;
@@ -14,6 +12,7 @@ import dev.inlay.internal.schedule.JobTarget;
 import dev.inlay.internal.schedule.UndeliveredException;
 import dev.inlay.internal.support.ErrorMessages;
 import dev.inlay.internal.time.FatalErrorException;
+import dev.inlay.job.OnDuplicate;
 import dev.inlay.job.TaskFailure;
 import dev.inlay.scheduler.JobSchedulerException;
 import dev.inlay.scheduler.JobSchedulerException.Reason;
@@ -24,7 +23,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.function.Function;
-import org.jspecify.annotations.Nullable;
+import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import reactor.core.publisher.Mono;
@@ -89,7 +88,8 @@ public record FailureMethod(JobDefinition method, int arguments, Function<TaskFa
         TaskEnvelope failed = EnvelopeCodec.decode(type);
         String name = TaskNames.of(method.name(), run.workId() + ":" + run.dueTime());
         TaskText text = TaskText.withoutArguments(run.name(), type);
-        Stream.concat(Stream.ofNullable(text.key()), Stream.ofNullable(text.label())).forEach(each -> registry.tasks().index(name, each));
+        Stream.concat(Stream.ofNullable(text.key()), Stream.ofNullable(text.label()))
+                .forEach(each -> registry.tasks().index(name, each));
         TaskEnvelope envelope = TaskEnvelope.ofContext(failed.context())
                 .withOptions(failed.concurrencyKey(), OnDuplicate.DROP)
                 .withTexts(text.label(), text.key())

@@ -1,6 +1,5 @@
 package dev.inlay.internal.job.run;
 
-import dev.inlay.internal.job.model.EnvelopeCodec;
 import dev.inlay.internal.call.Invocation;
 import dev.inlay.internal.call.MethodInvoker;
 import dev.inlay.internal.concurrent.Limiter;
@@ -8,6 +7,7 @@ import dev.inlay.internal.concurrent.QueueLimit;
 import dev.inlay.internal.contract.ContractReader;
 import dev.inlay.internal.job.control.ControlCall;
 import dev.inlay.internal.job.control.TriggerRef;
+import dev.inlay.internal.job.model.EnvelopeCodec;
 import dev.inlay.internal.job.model.MethodOffer;
 import dev.inlay.internal.schedule.OutcomeException;
 import dev.inlay.internal.schedule.TriggerOutcome;

@@ -1,7 +1,7 @@
 package dev.inlay.internal.job.run;
 
-import dev.inlay.internal.job.model.EnvelopeCodec;
 import dev.inlay.internal.call.RunAbortedException;
+import dev.inlay.internal.job.model.EnvelopeCodec;
 import dev.inlay.internal.job.model.TaskNames;
 import dev.inlay.internal.schedule.JobSpec;
 import dev.inlay.job.OnDuplicate;

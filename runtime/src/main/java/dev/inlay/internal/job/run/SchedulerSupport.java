@@ -1,8 +1,8 @@
 package dev.inlay.internal.job.run;
 
-import dev.inlay.internal.job.model.EnvelopeCodec;
 import dev.inlay.internal.job.control.ControlCall;
 import dev.inlay.internal.job.control.JobInventory;
+import dev.inlay.internal.job.model.EnvelopeCodec;
 import dev.inlay.internal.schedule.JobScheduler;
 import dev.inlay.internal.schedule.JobSpec;
 import dev.inlay.scheduler.JobSchedulerException;

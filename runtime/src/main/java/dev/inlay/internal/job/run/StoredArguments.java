@@ -1,10 +1,10 @@
 package dev.inlay.internal.job.run;
 
-import dev.inlay.internal.job.model.EnvelopeCodec;
 import dev.inlay.codec.CodecException;
 import dev.inlay.internal.app.JobMessages;
 import dev.inlay.internal.contract.ContractReader;
 import dev.inlay.internal.contract.NotUnderstoodException;
+import dev.inlay.internal.job.model.EnvelopeCodec;
 import dev.inlay.internal.json.JsonText;
 import dev.inlay.internal.schedule.JobData;
 import dev.inlay.internal.schedule.UndeliveredException;

@@ -1,6 +1,5 @@
 package dev.inlay.internal.job.run;
 
-import dev.inlay.internal.job.control.TaskText;
 import dev.inlay.internal.job.model.TaskNames;
 import dev.inlay.job.TaskCall;
 import dev.inlay.time.TimeSource;

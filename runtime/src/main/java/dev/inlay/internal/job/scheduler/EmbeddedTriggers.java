@@ -1,9 +1,9 @@
 package dev.inlay.internal.job.scheduler;
 
-import dev.inlay.internal.job.model.QueueTarget;
 import dev.inlay.internal.job.model.JobKeys;
 import dev.inlay.internal.job.model.JobTimes;
 import dev.inlay.internal.job.model.MethodOffer;
+import dev.inlay.internal.job.model.QueueTarget;
 import dev.inlay.internal.job.model.Trigger;
 import dev.inlay.internal.job.store.JobStore;
 import dev.inlay.internal.job.trigger.JobCreation;

@@ -1,15 +1,14 @@
 package dev.inlay.internal.job.scheduler;
 
-import dev.inlay.internal.job.model.EnvelopeCodec;
-import dev.inlay.internal.job.model.TaskEnvelope;
-import dev.inlay.internal.job.model.SchedulerDocuments;
-import java.util.LinkedHashMap;
 import dev.inlay.codec.JsonCodec;
 import dev.inlay.internal.encryption.Ciphertext;
 import dev.inlay.internal.encryption.Keyring;
 import dev.inlay.internal.job.control.RunReport;
 import dev.inlay.internal.job.control.TaskText;
+import dev.inlay.internal.job.model.EnvelopeCodec;
 import dev.inlay.internal.job.model.ReservedJobs;
+import dev.inlay.internal.job.model.SchedulerDocuments;
+import dev.inlay.internal.job.model.TaskEnvelope;
 import dev.inlay.internal.job.model.TaskNames;
 import dev.inlay.internal.job.store.FailureReport;
 import dev.inlay.internal.schedule.FailedTrigger;
@@ -20,6 +19,7 @@ import dev.inlay.job.JobRun;
 import dev.inlay.scheduler.JobSchedulerException;
 import java.nio.charset.StandardCharsets;
 import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Objects;
 import java.util.function.UnaryOperator;
@@ -49,8 +49,7 @@ record JobCipher(Keyring keys) {
         }
         // The scheduler compares the arguments of a task with those of its duplicate.
         byte[] encrypted = TaskNames.hasKey(name) ? keys.encryptRepeatably(name, value) : keys.encrypt(value);
-        return withData(
-                job, new JobData(withEncryptedContext(job.data().type()), encrypted));
+        return withData(job, new JobData(withEncryptedContext(job.data().type()), encrypted));
     }
 
     JobSpec decrypt(JobSpec job) {
@@ -149,7 +148,8 @@ record JobCipher(Keyring keys) {
         TaskEnvelope envelope = keys.encrypts() ? EnvelopeCodec.decode(type) : TaskEnvelope.NONE;
         return envelope.context().isEmpty()
                 ? type
-                : EnvelopeCodec.encode(envelope.withContext(Map.of(), keys.encrypt(SchedulerDocuments.encode(envelope.context()))));
+                : EnvelopeCodec.encode(
+                        envelope.withContext(Map.of(), keys.encrypt(SchedulerDocuments.encode(envelope.context()))));
     }
 
     private String withPlainContext(String type) {

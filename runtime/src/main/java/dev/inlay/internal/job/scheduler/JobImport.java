@@ -1,12 +1,12 @@
 package dev.inlay.internal.job.scheduler;
 
-import dev.inlay.internal.job.model.QueueTarget;
-import dev.inlay.internal.job.model.EnvelopeCodec;
 import com.google.protobuf.Any;
 import dev.inlay.component.AppIdentity;
 import dev.inlay.internal.app.JobMessages;
 import dev.inlay.internal.job.model.DocumentStore;
+import dev.inlay.internal.job.model.EnvelopeCodec;
 import dev.inlay.internal.job.model.JobKeys;
+import dev.inlay.internal.job.model.QueueTarget;
 import dev.inlay.internal.job.model.Trigger;
 import dev.inlay.internal.job.store.FailedJobs;
 import dev.inlay.internal.job.store.JobExport.Entry;
@@ -67,7 +67,8 @@ public record JobImport(JobStore store, AppIdentity app) {
                         .setName(entry.job().key().name())
                         .setMetadata(JobKeys.withConcurrencyKey(
                                 metadata(entry),
-                                EnvelopeCodec.decodeBeginning(job.getData().getTypeUrl()).concurrencyKey()))
+                                EnvelopeCodec.decodeBeginning(job.getData().getTypeUrl())
+                                        .concurrencyKey()))
                         .setJob(job.toBuilder().clearData())
                         .build(),
                 job.getData().getSerializedSize());
@@ -76,7 +77,9 @@ public record JobImport(JobStore store, AppIdentity app) {
             return store.create(trigger, false, data, false).then();
         }
         Trigger retry = asRetry(trigger, failure);
-        Trigger ofMethod = retry.target() instanceof QueueTarget.Application owner ? retry.withTarget(owner.taskMethod(failure.method())) : retry;
+        Trigger ofMethod = retry.target() instanceof QueueTarget.Application owner
+                ? retry.withTarget(owner.taskMethod(failure.method()))
+                : retry;
         return failure.isRetried()
                 ? store.create(retry, false, data, true).then()
                 : store.create(retry, true, data, true)

@@ -1,6 +1,5 @@
 package dev.inlay.internal.job.scheduler;
 
-import dev.inlay.internal.job.model.QueueTarget;
 import dev.inlay.component.AppIdentity;
 import dev.inlay.internal.app.JobMessages;
 import dev.inlay.internal.job.control.ApplicationStore;
@@ -9,6 +8,7 @@ import dev.inlay.internal.job.control.JobControl;
 import dev.inlay.internal.job.control.JobInventory;
 import dev.inlay.internal.job.model.JobKeys;
 import dev.inlay.internal.job.model.MethodOffer;
+import dev.inlay.internal.job.model.QueueTarget;
 import dev.inlay.internal.job.model.Trigger;
 import dev.inlay.internal.job.store.JobStore;
 import dev.inlay.internal.job.store.QueueNames;

@@ -86,9 +86,7 @@ public final class FailedJobs {
 
     /** Whose failure it is. A job that is no task names its method only in the target that it has while it is delivered. */
     public static String methodOf(Trigger trigger) {
-        return trigger.target().isOfMethod()
-                ? trigger.target().asMethod().name()
-                : methodOf(trigger.jobKey());
+        return trigger.target().isOfMethod() ? trigger.target().asMethod().name() : methodOf(trigger.jobKey());
     }
 
     /** The same as far as the name of the job tells. The reminders of an actor type count as one method. */

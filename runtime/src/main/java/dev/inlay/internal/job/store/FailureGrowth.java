@@ -1,7 +1,7 @@
 package dev.inlay.internal.job.store;
 
-import dev.inlay.internal.job.model.QueueTarget;
 import dev.inlay.internal.job.model.JobKeys;
+import dev.inlay.internal.job.model.QueueTarget;
 import dev.inlay.internal.schedule.TriggerLog;
 import java.time.Duration;
 import java.time.Instant;
@@ -28,7 +28,8 @@ public final class FailureGrowth {
             warned.put(queue, now);
             TriggerLog.manyFailed(
                     QueueNames.methodOfFailed(queue),
-                    QueueTarget.parse(JobKeys.targetOfFailed(QueueNames.prefixOfFailed(queue))).owner(),
+                    QueueTarget.parse(JobKeys.targetOfFailed(QueueNames.prefixOfFailed(queue)))
+                            .owner(),
                     count);
         }
     }

@@ -1,10 +1,10 @@
 package dev.inlay.internal.job.store;
 
-import dev.inlay.internal.job.model.QueueTarget;
 import com.google.protobuf.Any;
 import dev.inlay.internal.app.JobMessages;
 import dev.inlay.internal.job.model.DocumentStore;
 import dev.inlay.internal.job.model.KeyRange;
+import dev.inlay.internal.job.model.QueueTarget;
 import dev.inlay.internal.job.model.TaskTable;
 import dev.inlay.internal.job.model.Trigger;
 import dev.inlay.internal.schedule.JobData;

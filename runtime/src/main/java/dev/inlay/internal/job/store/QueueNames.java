@@ -1,7 +1,7 @@
 package dev.inlay.internal.job.store;
 
-import dev.inlay.internal.job.model.QueueTarget;
 import dev.inlay.internal.job.model.JobKeys;
+import dev.inlay.internal.job.model.QueueTarget;
 import java.util.regex.Pattern;
 
 /** The names of the queues in a shared {@link JobStore}. */

@@ -1,8 +1,8 @@
 package dev.inlay.internal.job.trigger;
 
-import dev.inlay.internal.job.model.QueueTarget;
 import dev.inlay.internal.concurrent.Limiter;
 import dev.inlay.internal.concurrent.QueueLimit;
+import dev.inlay.internal.job.model.QueueTarget;
 import dev.inlay.internal.job.model.SchedulerDocuments;
 import dev.inlay.internal.job.model.Trigger;
 import dev.inlay.internal.job.store.JobStore;

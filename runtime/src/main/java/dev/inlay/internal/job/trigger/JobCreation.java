@@ -1,8 +1,8 @@
 package dev.inlay.internal.job.trigger;
 
-import dev.inlay.internal.job.model.EnvelopeCodec;
 import dev.inlay.internal.app.FailurePolicyMessages;
 import dev.inlay.internal.app.JobMessages;
+import dev.inlay.internal.job.model.EnvelopeCodec;
 import dev.inlay.internal.job.model.JobKeys;
 import dev.inlay.internal.job.model.JobTimes;
 import dev.inlay.internal.job.model.Trigger;
@@ -71,7 +71,8 @@ public record JobCreation(JobStore store, TriggerLoop triggers, JobTimes times, 
                 .setName(request.getName())
                 .setMetadata(JobKeys.withConcurrencyKey(
                         request.getMetadata(),
-                        EnvelopeCodec.decodeBeginning(job.getData().getTypeUrl()).concurrencyKey()))
+                        EnvelopeCodec.decodeBeginning(job.getData().getTypeUrl())
+                                .concurrencyKey()))
                 .setJob(withoutData)
                 .build();
         if (definition.getSerializedSize() > MAX_DEFINITION) {

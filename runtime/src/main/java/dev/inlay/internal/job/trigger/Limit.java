@@ -1,4 +1,5 @@
 package dev.inlay.internal.job.trigger;
+
 import dev.inlay.internal.job.model.QueueTarget;
 
 /**

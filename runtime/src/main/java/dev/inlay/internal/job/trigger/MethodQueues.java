@@ -1,8 +1,8 @@
 package dev.inlay.internal.job.trigger;
 
-import dev.inlay.internal.job.model.QueueTarget;
 import dev.inlay.internal.job.model.JobNameTable;
 import dev.inlay.internal.job.model.MethodOffer;
+import dev.inlay.internal.job.model.QueueTarget;
 import dev.inlay.internal.job.model.TaskNames;
 import dev.inlay.internal.job.model.Trigger;
 import dev.inlay.internal.schedule.TriggerOutcome;

@@ -86,7 +86,8 @@ final class NameExclusion {
     /** A hash, so that the document stays small. */
     private static String nameOf(TriggerDelivery delivery) {
         Trigger trigger = delivery.trigger();
-        return Sha256.hex(trigger.target().asMethod().app().text() + trigger.name()).substring(0, 16);
+        return Sha256.hex(trigger.target().asMethod().app().text() + trigger.name())
+                .substring(0, 16);
     }
 
     /** Returns true if the delivery needs no exclusion. Otherwise it is sent or deferred later. */

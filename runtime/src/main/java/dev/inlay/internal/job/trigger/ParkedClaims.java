@@ -1,6 +1,5 @@
 package dev.inlay.internal.job.trigger;
 
-import org.jspecify.annotations.Nullable;
 import dev.inlay.internal.job.model.QueueTarget;
 import dev.inlay.internal.job.model.Trigger;
 import dev.inlay.internal.job.store.JobStore;
@@ -9,6 +8,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.function.BiConsumer;
+import org.jspecify.annotations.Nullable;
 
 /** Claims parked triggers when their targets are accepted again, one batch at a time. Belongs to the {@link LoopThread}. */
 final class ParkedClaims {

@@ -1,11 +1,11 @@
 package dev.inlay.internal.job.trigger;
 
-import dev.inlay.internal.job.model.QueueTarget;
 import dev.inlay.internal.concurrent.Limiter;
 import dev.inlay.internal.concurrent.QueueLimit;
 import dev.inlay.internal.job.model.DocumentStore;
 import dev.inlay.internal.job.model.JobKeys;
 import dev.inlay.internal.job.model.KeyRange;
+import dev.inlay.internal.job.model.QueueTarget;
 import dev.inlay.internal.job.model.SchedulerDocuments;
 import dev.inlay.internal.job.model.Trigger;
 import dev.inlay.internal.job.store.JobStore;
@@ -47,7 +47,9 @@ final class Pauses {
 
     boolean hasMethod(QueueTarget target) {
         return !keys.isEmpty()
-                && keys.contains(SchedulerDocuments.PAUSED + target.asMethod().app().text() + target.asMethod().name());
+                && keys.contains(SchedulerDocuments.PAUSED
+                        + target.asMethod().app().text()
+                        + target.asMethod().name());
     }
 
     /** Whether the job itself is paused. The retry of a failed trigger is not that job. */

@@ -1,7 +1,7 @@
 package dev.inlay.internal.job.trigger;
 
-import dev.inlay.internal.job.model.QueueTarget;
 import dev.inlay.internal.concurrent.RateLimit;
+import dev.inlay.internal.job.model.QueueTarget;
 import dev.inlay.internal.job.model.SchedulerDocuments;
 import dev.inlay.internal.job.model.TaskNames;
 import dev.inlay.internal.job.model.Trigger;

@@ -1,10 +1,10 @@
 package dev.inlay.internal.job.trigger;
 
-import dev.inlay.internal.job.model.QueueTarget;
 import com.google.protobuf.Any;
 import dev.inlay.internal.concurrent.RateLimit;
 import dev.inlay.internal.delivery.Jitter;
 import dev.inlay.internal.job.model.JobTimes;
+import dev.inlay.internal.job.model.QueueTarget;
 import dev.inlay.internal.job.model.Trigger;
 import dev.inlay.internal.job.store.JobStore;
 import dev.inlay.internal.schedule.TriggerOutcome;
@@ -383,7 +383,7 @@ public final class TriggerLoop {
                 }
                 case Effect.ClaimParked claim -> {
                     methods.backlogGrew(claim.target());
-                    if (store.isLocal()) {
+                    if (store.isLocal() && claim.target().isOfMethod()) {
                         // No poll would find the tasks with a concurrency key.
                         methods.backlogGrew(claim.target().asMethod().withAnyKey());
                     }

@@ -1,7 +1,7 @@
 package dev.inlay.internal.job.trigger;
 
-import dev.inlay.internal.job.model.QueueTarget;
 import dev.inlay.internal.job.model.MethodOffer;
+import dev.inlay.internal.job.model.QueueTarget;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -42,9 +42,8 @@ public record TriggerSubscription(
         Set<QueueTarget> accepted = new HashSet<>(targets);
         Map<QueueTarget, MethodOffer> byTarget = new HashMap<>();
         for (MethodOffer offer : offers) {
-            QueueTarget target = offer.isDurable()
-                    ? appTarget.taskMethod(offer.name())
-                    : appTarget.jobMethod(offer.name());
+            QueueTarget target =
+                    offer.isDurable() ? appTarget.taskMethod(offer.name()) : appTarget.jobMethod(offer.name());
             byTarget.put(target, offer);
             if (offer.capacity() > 0) {
                 accepted.add(target);

@@ -34,16 +34,20 @@ class EnvelopeCodecTests {
                 "\\"
             })
     void aLabelOrAContextIsNotTakenForAnOption(String text) {
-        TaskEnvelope labelled = TaskEnvelope.ofContext(Map.of("mdc." + text, text)).withTexts(text, null);
-        TaskEnvelope withOptions = labelled.withOptions("ada", OnDuplicate.REPLACE).withStamp("1");
+        TaskEnvelope labelled =
+                TaskEnvelope.ofContext(Map.of("mdc." + text, text)).withTexts(text, null);
+        TaskEnvelope withOptions =
+                labelled.withOptions("ada", OnDuplicate.REPLACE).withStamp("1");
 
-        assertThat(EnvelopeCodec.decode(EnvelopeCodec.encode(labelled)).hasOptions()).isFalse();
+        assertThat(EnvelopeCodec.decode(EnvelopeCodec.encode(labelled)).hasOptions())
+                .isFalse();
         assertThat(EnvelopeCodec.decode(EnvelopeCodec.encode(withOptions))).isEqualTo(withOptions);
     }
 
     @Test
     void anEntryIsReadFromEachBeginningOfATypeThatHasAllOfIt() {
-        String type = EnvelopeCodec.encode(TaskEnvelope.ofContext(Map.of("tenant", "east")).withTexts(LABEL, null));
+        String type = EnvelopeCodec.encode(
+                TaskEnvelope.ofContext(Map.of("tenant", "east")).withTexts(LABEL, null));
         int end = type.indexOf(",\"tenant");
 
         for (int length = 0; length <= type.length(); length++) {

@@ -15,7 +15,8 @@ class QueueTargetTests {
                 "actorreminder||default||Cart#1||", new QueueTarget.ActorType("default", "Cart#1"),
                 "app||default||shop||#Mail.send", shop.taskMethod("Mail.send"),
                 "app||default||shop||#nightly#", shop.jobMethod("nightly"),
-                "app||default||shop||#Mail.send#ada", shop.taskMethod("Mail.send").withKey("ada"),
+                "app||default||shop||#Mail.send#ada",
+                        shop.taskMethod("Mail.send").withKey("ada"),
                 "app||default||shop||#Mail.send#*", shop.taskMethod("Mail.send").withAnyKey());
 
         forms.forEach((text, target) -> {

@@ -1,8 +1,8 @@
 package dev.inlay.internal.job.store;
 
-import dev.inlay.internal.job.model.QueueTarget;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.inlay.internal.job.model.QueueTarget;
 import dev.inlay.internal.job.model.Trigger;
 import dev.inlay.internal.job.store.JobListing.Listed;
 import dev.inlay.internal.job.store.JobListing.Place;

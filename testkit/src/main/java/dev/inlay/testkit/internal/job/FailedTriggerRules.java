@@ -1,14 +1,13 @@
 package dev.inlay.testkit.internal.job;
 
-import dev.inlay.internal.job.model.EnvelopeCodec;
-import dev.inlay.internal.job.model.TaskEnvelope;
-import dev.inlay.job.OnDuplicate;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.protobuf.Any;
 import com.google.protobuf.ByteString;
 import dev.inlay.component.AppIdentity;
+import dev.inlay.internal.job.model.EnvelopeCodec;
 import dev.inlay.internal.job.model.JobKeys;
+import dev.inlay.internal.job.model.TaskEnvelope;
 import dev.inlay.internal.job.model.TaskNames;
 import dev.inlay.internal.job.model.Trigger;
 import dev.inlay.internal.job.scheduler.ClusterJobExport;
@@ -22,6 +21,7 @@ import dev.inlay.internal.schedule.JobKey;
 import dev.inlay.internal.schedule.JobSpec;
 import dev.inlay.internal.schedule.JobTarget;
 import dev.inlay.internal.schedule.Progress;
+import dev.inlay.job.OnDuplicate;
 import dev.inlay.protocol.internal.scheduler.NamedJob;
 import java.time.Duration;
 import java.time.Instant;
@@ -128,7 +128,10 @@ public abstract class FailedTriggerRules extends JobStoreRules {
     @Test
     void aMoveKeepsTheConcurrencyKeyOfATaskAndTheMethodOfAFailedJob() {
         AppIdentity shop = new AppIdentity("shop", "default");
-        JobExport.Entry task = exported(TaskNames.of("mail", null), EnvelopeCodec.encode(TaskEnvelope.NONE.withOptions("ada", OnDuplicate.DROP)), null);
+        JobExport.Entry task = exported(
+                TaskNames.of("mail", null),
+                EnvelopeCodec.encode(TaskEnvelope.NONE.withOptions("ada", OnDuplicate.DROP)),
+                null);
         JobExport.Entry job =
                 exported("report-1", "", new JobExport.Failure("0123456789abcdef", "report-*", NOW, "no", false));
         JobImport target = new JobImport(store, shop);

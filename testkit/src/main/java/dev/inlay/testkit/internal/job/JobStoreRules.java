@@ -1,6 +1,5 @@
 package dev.inlay.testkit.internal.job;
 
-import dev.inlay.internal.job.model.QueueTarget;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.protobuf.Any;
@@ -8,6 +7,7 @@ import com.google.protobuf.ByteString;
 import dev.inlay.internal.job.model.DocumentStore;
 import dev.inlay.internal.job.model.JobKeys;
 import dev.inlay.internal.job.model.KeyRange;
+import dev.inlay.internal.job.model.QueueTarget;
 import dev.inlay.internal.job.model.TaskNames;
 import dev.inlay.internal.job.model.Trigger;
 import dev.inlay.internal.job.store.JobStore;
@@ -242,7 +242,8 @@ public abstract class JobStoreRules {
 
         assertThat(claim(store, 10)).isEmpty();
         assertThat(get(store.parkedTargets())).containsExactly(claimed.target());
-        assertThat(get(store.claimParked(new QueueTarget.Application("default", "other"), 10))).isEmpty();
+        assertThat(get(store.claimParked(new QueueTarget.Application("default", "other"), 10)))
+                .isEmpty();
         assertThat(get(store.claimParked(claimed.target(), 10))).containsExactly(claimed);
         assertThat(get(store.parkedTargets())).isEmpty();
     }
@@ -374,8 +375,11 @@ public abstract class JobStoreRules {
         assertThat(get(other.countParked(method))).isEqualTo(1);
         assertThat(get(other.backlog(method, 10)))
                 .isEqualTo(new JobStore.Backlog(1, task.progress().due()));
-        assertThat(get(other.backlog(task.application().jobMethod("mail2"), 10))).isEqualTo(new JobStore.Backlog(0, null));
-        assertThat(get(other.list(task.target().text()))).extracting(NamedJob::getName).containsExactly("a", "z");
+        assertThat(get(other.backlog(task.application().jobMethod("mail2"), 10)))
+                .isEqualTo(new JobStore.Backlog(0, null));
+        assertThat(get(other.list(task.target().text())))
+                .extracting(NamedJob::getName)
+                .containsExactly("a", "z");
         assertThat(get(other.find(task.key())).place()).isEqualTo(QueuedJob.Place.PARKED);
         assertThat(get(other.claimParked(method, 10))).extracting(Trigger::key).containsExactly(task.key());
         assertThat(get(other.reschedule(task, LATER))).isFalse();
@@ -391,7 +395,8 @@ public abstract class JobStoreRules {
         get(store.create(task("mail2", "c", NOW), true, DATA, false));
 
         assertThat(get(store.parkedTargets()))
-                .containsExactlyInAnyOrder(method.withAnyKey(), method.app().taskMethod("mail2").withAnyKey());
+                .containsExactlyInAnyOrder(
+                        method.withAnyKey(), method.app().taskMethod("mail2").withAnyKey());
         assertThat(get(store.parkedKeys(method, "", 2))).containsExactlyInAnyOrder("a", "a.1");
         List<String> all = get(store.parkedKeys(method, "", 10));
         assertThat(all).containsExactlyInAnyOrder("a", "a.1", "b", "~0");

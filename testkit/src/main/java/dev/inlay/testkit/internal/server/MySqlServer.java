@@ -135,8 +135,8 @@ public final class MySqlServer implements AutoCloseable {
                 .start();
         // Debian's MariaDB has a program with the name mysqld, too, which fails here.
         if (installing.waitFor() != 0) {
-            throw new IllegalStateException(
-                    Files.readString(log) + " (expected: the program of " + vendor + ", as docs/contributing/tests.md says)");
+            throw new IllegalStateException(Files.readString(log) + " (expected: the program of " + vendor
+                    + ", as docs/contributing/tests.md says)");
         }
     }
 

@@ -17,8 +17,10 @@ public final class ServerPrograms {
                 .map(folder -> Path.of(folder, program))
                 .filter(Files::isExecutable)
                 .findFirst()
-                .orElseThrow(() -> new IllegalStateException(program
-                        + " is neither in TEST_SERVERS nor on the PATH (cure: install it as docs/contributing/tests.md says)"))
+                .orElseThrow(
+                        () -> new IllegalStateException(
+                                program
+                                        + " is neither in TEST_SERVERS nor on the PATH (cure: install it as docs/contributing/tests.md says)"))
                 .toString();
     }
 }

@@ -1,10 +1,10 @@
 package dev.inlay.internal.job.trigger;
 
-import dev.inlay.internal.job.model.QueueTarget;
 import static dev.inlay.testkit.internal.Proxies.proxy;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.inlay.internal.job.model.DocumentStore;
+import dev.inlay.internal.job.model.QueueTarget;
 import dev.inlay.internal.job.store.JobStore;
 import dev.inlay.time.TimeSource;
 import java.time.Duration;
@@ -17,7 +17,8 @@ import reactor.test.scheduler.VirtualTimeScheduler;
 
 class ConcurrencyPermitsTests {
 
-    private static final QueueTarget.Method TARGET = new QueueTarget.Application("default", "shop").taskMethod("Mails.send");
+    private static final QueueTarget.Method TARGET =
+            new QueueTarget.Application("default", "shop").taskMethod("Mails.send");
 
     private final VirtualTimeScheduler clock = VirtualTimeScheduler.create();
 

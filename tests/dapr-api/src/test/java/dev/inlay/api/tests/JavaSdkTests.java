@@ -99,8 +99,9 @@ class JavaSdkTests {
 
     @Test
     void readsMetadata() {
-        assertThat(dapr.getMetadata().block(LIMIT)).isNotNull().satisfies(metadata -> assertThat(metadata.getId())
-                .isEqualTo("app"));
+        assertThat(dapr.getMetadata().block(LIMIT))
+                .isNotNull()
+                .satisfies(metadata -> assertThat(metadata.getId()).isEqualTo("app"));
     }
 
     @Test

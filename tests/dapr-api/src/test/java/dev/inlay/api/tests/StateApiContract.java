@@ -294,8 +294,9 @@ abstract class StateApiContract {
             assertThat(item.containsMetadata("ttlExpireTime"))
                     .isEqualTo(item.getKey().equals(two));
         });
-        assertThat(items.stream().collect(Collectors.toMap(BulkStateItem::getKey, item -> item.getData()
-                        .toStringUtf8())))
+        assertThat(items.stream()
+                        .collect(Collectors.toMap(
+                                BulkStateItem::getKey, item -> item.getData().toStringUtf8())))
                 .containsEntry(one, "1")
                 .containsEntry(two, "2")
                 .containsEntry(none, "");

@@ -29,9 +29,10 @@ class StoredWorkflowOutboxTests {
         }
 
         try (RunningBank bank = new RunningBank(RunningBank.Driver.JDBC, url, home)) {
-            await().atMost(LIMIT).until(() -> bank.admin
-                    .queryForList("SELECT id FROM inlay_outbox")
-                    .isEmpty());
+            await().atMost(LIMIT)
+                    .until(() -> bank.admin
+                            .queryForList("SELECT id FROM inlay_outbox")
+                            .isEmpty());
 
             assertThat(bank.result("東京")).isEqualTo("Zürich a b.");
             WorkflowInfo info = requireNonNull(bank.workflows.get("東京").block(LIMIT));

@@ -5,7 +5,6 @@ import dev.inlay.internal.file.TextFiles;
 import dev.inlay.internal.sql.Session;
 import dev.inlay.internal.support.ErrorMessages;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.SQLException;

@@ -1,10 +1,10 @@
 package dev.inlay.component.redis.internal;
 
-import dev.inlay.internal.job.model.QueueTarget;
 import com.google.protobuf.Any;
 import com.google.protobuf.UnsafeByteOperations;
 import dev.inlay.internal.job.model.DocumentStore;
 import dev.inlay.internal.job.model.KeyRange;
+import dev.inlay.internal.job.model.QueueTarget;
 import dev.inlay.internal.job.model.Trigger;
 import dev.inlay.internal.job.store.FailedJobs;
 import dev.inlay.internal.job.store.FailedTriggerStore;
@@ -219,7 +219,8 @@ final class RedisJobStore implements JobStore {
 
     @Override
     public Mono<List<QueueTarget>> parkedTargets() {
-        return script.call("parkedTargets").map(reply -> texts(reply).stream().map(QueueTarget::parse).toList());
+        return script.call("parkedTargets")
+                .map(reply -> texts(reply).stream().map(QueueTarget::parse).toList());
     }
 
     @Override

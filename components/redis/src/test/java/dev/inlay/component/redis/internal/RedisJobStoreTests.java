@@ -1,6 +1,5 @@
 package dev.inlay.component.redis.internal;
 
-import dev.inlay.internal.job.model.QueueTarget;
 import static dev.inlay.testkit.internal.component.Calls.await;
 import static dev.inlay.testkit.internal.component.Calls.failureOf;
 import static dev.inlay.testkit.internal.component.Calls.result;
@@ -10,6 +9,7 @@ import com.google.protobuf.Any;
 import com.google.protobuf.ByteString;
 import dev.inlay.internal.cluster.ClusterStore;
 import dev.inlay.internal.job.model.JobKeys;
+import dev.inlay.internal.job.model.QueueTarget;
 import dev.inlay.internal.job.model.Trigger;
 import dev.inlay.internal.job.store.JobStore;
 import dev.inlay.internal.job.store.ListTooLongException;

@@ -1,7 +1,5 @@
 package dev.inlay.spring.internal.call;
 
-import org.springframework.transaction.interceptor.TransactionInterceptor;
-import org.springframework.util.ClassUtils;
 import dev.inlay.internal.call.MethodAdvice;
 import dev.inlay.internal.call.SupervisedRun;
 import java.lang.reflect.AccessibleObject;
@@ -21,6 +19,8 @@ import org.springframework.aop.support.AopUtils;
 import org.springframework.aop.support.DefaultPointcutAdvisor;
 import org.springframework.core.annotation.AnnotatedElementUtils;
 import org.springframework.scheduling.annotation.Async;
+import org.springframework.transaction.interceptor.TransactionInterceptor;
+import org.springframework.util.ClassUtils;
 import org.springframework.util.ReflectionUtils;
 import reactor.core.scheduler.Scheduler;
 import reactor.core.scheduler.Schedulers;
@@ -176,9 +176,7 @@ final class ProxyAdvice implements MethodAdvice {
         if (advice instanceof AsyncExecutionInterceptor async) {
             return new AsyncHook(async);
         }
-        return isTransactionInterceptor(advice)
-                ? new TransactionHook((MethodInterceptor) advice)
-                : null;
+        return isTransactionInterceptor(advice) ? new TransactionHook((MethodInterceptor) advice) : null;
     }
 
     /** Advice further out may call other methods first. */

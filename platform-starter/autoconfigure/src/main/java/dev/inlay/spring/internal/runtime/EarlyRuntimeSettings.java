@@ -73,7 +73,9 @@ public final class EarlyRuntimeSettings implements AutoCloseable {
     private List<ComponentFactory> factories() {
         List<ComponentFactory> factories = new ArrayList<>();
         ClassLoader classes = application.getClassLoader();
-        if (ClassUtils.isPresent(ModuleCheck.REDIS, classes) && ClassUtils.isPresent(ModuleCheck.LETTUCE, classes) && OnRedisAddressCondition.hasAddress(environment)) {
+        if (ClassUtils.isPresent(ModuleCheck.REDIS, classes)
+                && ClassUtils.isPresent(ModuleCheck.LETTUCE, classes)
+                && OnRedisAddressCondition.hasAddress(environment)) {
             RedisConnectionProperties redis = RedisConnectionProperties.of(environment);
             // An SSL bundle is a bean.
             if (redis.ssl().bundle() == null) {

@@ -1,10 +1,10 @@
 package dev.inlay.spring.internal.store;
 
-import dev.inlay.state.StateClient;
 import dev.inlay.InlayRuntime;
 import dev.inlay.internal.actor.typed.ActorClass;
 import dev.inlay.internal.bytecode.ClassFiles;
 import dev.inlay.spring.internal.workflow.WorkflowType;
+import dev.inlay.state.StateClient;
 import java.io.IOException;
 import java.util.HashSet;
 import java.util.List;

@@ -1,6 +1,5 @@
 package dev.inlay.spring.internal.transaction;
 
-import org.springframework.jdbc.datasource.LazyConnectionDataSourceProxy;
 import dev.inlay.internal.call.PoolLoad;
 import dev.inlay.spring.internal.datasource.DataSourceWrappers;
 import java.lang.reflect.Method;
@@ -11,6 +10,7 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.beans.BeanWrapper;
 import org.springframework.beans.BeansException;
 import org.springframework.beans.PropertyAccessorFactory;
+import org.springframework.jdbc.datasource.LazyConnectionDataSourceProxy;
 import org.springframework.util.ClassUtils;
 import org.springframework.util.ReflectionUtils;
 
@@ -45,7 +45,8 @@ public final class ConnectionPools {
     private static final String TARGET = "targetDataSource";
 
     private static final boolean HAS_SPRING_JDBC = ClassUtils.isPresent(
-            "org.springframework.jdbc.datasource.LazyConnectionDataSourceProxy", ConnectionPools.class.getClassLoader());
+            "org.springframework.jdbc.datasource.LazyConnectionDataSourceProxy",
+            ConnectionPools.class.getClassLoader());
 
     private ConnectionPools() {}
 
@@ -93,9 +94,7 @@ public final class ConnectionPools {
     /** Whether a transaction takes its connection only for its first statement. */
     public static boolean isLazy(Object pool) {
         Object target = property(pool, TARGET);
-        return target != null
-                && ((HAS_SPRING_JDBC && pool instanceof LazyConnectionDataSourceProxy)
-                        || isLazy(target));
+        return target != null && ((HAS_SPRING_JDBC && pool instanceof LazyConnectionDataSourceProxy) || isLazy(target));
     }
 
     /** Whether something between the manager and a pool may choose a database or a schema for each transaction. */

@@ -1,13 +1,13 @@
 package dev.inlay.spring.internal.transaction;
 
-import org.springframework.core.SpringVersion;
 import java.lang.reflect.Method;
-import java.util.stream.Collectors;
-import java.util.stream.Stream;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.springframework.core.Ordered;
+import org.springframework.core.SpringVersion;
 import org.springframework.jdbc.UncategorizedSQLException;
 import org.springframework.jdbc.datasource.ConnectionHolder;
 import org.springframework.jdbc.datasource.DataSourceUtils;
@@ -32,9 +32,10 @@ final class EndedConnection {
         Set<String> declared =
                 Stream.of(manager.getDeclaredMethods()).map(Method::getName).collect(Collectors.toSet());
         if (!declared.containsAll(CALLERS_OF_LISTENERS)) {
-            throw new IllegalStateException("Inlay cannot tell the listeners of a transaction with Spring "
-                    + SpringVersion.getVersion()
-                    + ", so their changes might not be committed (cure: upgrade Inlay, or go back to the previous version of Spring)");
+            throw new IllegalStateException(
+                    "Inlay cannot tell the listeners of a transaction with Spring "
+                            + SpringVersion.getVersion()
+                            + ", so their changes might not be committed (cure: upgrade Inlay, or go back to the previous version of Spring)");
         }
     }
 

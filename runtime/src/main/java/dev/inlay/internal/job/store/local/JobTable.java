@@ -1,7 +1,7 @@
 package dev.inlay.internal.job.store.local;
 
-import dev.inlay.internal.job.model.QueueTarget;
 import dev.inlay.internal.job.model.KeyRange;
+import dev.inlay.internal.job.model.QueueTarget;
 import dev.inlay.internal.job.store.QueuedJob;
 import dev.inlay.internal.schedule.JobSpec;
 import java.time.Instant;
@@ -236,7 +236,7 @@ final class JobTable {
         List<QueueTarget> targets = new ArrayList<>();
         for (String next = parked.ceilingKey(""); next != null; ) {
             QueueTarget target = QueueTarget.parse(next);
-QueueTarget method = target.withoutKey();
+            QueueTarget method = target.withoutKey();
             boolean isOfKey = target instanceof QueueTarget.Key;
             targets.add(isOfKey ? method.asMethod().withAnyKey() : target);
             next = isOfKey
@@ -268,7 +268,8 @@ QueueTarget method = target.withoutKey();
     Stream<QueueTarget> keyTargets(String prefix) {
         return lazily(parked.tailMap(prefix).keySet())
                 .takeWhile(target -> target.startsWith(prefix))
-                .map(QueueTarget::parse).filter(QueueTarget.Key.class::isInstance);
+                .map(QueueTarget::parse)
+                .filter(QueueTarget.Key.class::isInstance);
     }
 
     /** The own stream of a range counts all its elements first. */

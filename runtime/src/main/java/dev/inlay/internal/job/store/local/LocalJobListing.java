@@ -1,7 +1,7 @@
 package dev.inlay.internal.job.store.local;
 
-import dev.inlay.internal.job.model.QueueTarget;
 import dev.inlay.internal.job.model.JobKeys;
+import dev.inlay.internal.job.model.QueueTarget;
 import dev.inlay.internal.job.model.Trigger;
 import dev.inlay.internal.job.store.FailedJobs;
 import dev.inlay.internal.job.store.JobListing;

@@ -1,11 +1,11 @@
 package dev.inlay.internal.job.store.local;
 
-import dev.inlay.internal.job.model.QueueTarget;
-import dev.inlay.internal.job.model.EnvelopeCodec;
 import com.google.protobuf.Any;
 import dev.inlay.component.AppIdentity;
 import dev.inlay.internal.app.JobMessages;
+import dev.inlay.internal.job.model.EnvelopeCodec;
 import dev.inlay.internal.job.model.JobKeys;
+import dev.inlay.internal.job.model.QueueTarget;
 import dev.inlay.internal.job.model.Trigger;
 import dev.inlay.internal.job.store.JobStore;
 import dev.inlay.internal.schedule.JobSpec;
@@ -41,7 +41,8 @@ record LocalJobMessages(AppIdentity app) {
         int dataBytes = named.getJob().getData().getSerializedSize();
         named.getJobBuilder().clearData();
         named.setMetadata(JobKeys.withConcurrencyKey(
-                named.getMetadata(), EnvelopeCodec.decodeBeginning(job.data().type()).concurrencyKey()));
+                named.getMetadata(),
+                EnvelopeCodec.decodeBeginning(job.data().type()).concurrencyKey()));
         QueueTarget target = job.key().target() instanceof JobTarget.Actor actor
                 ? new QueueTarget.ActorType(app.namespaceOrDefault(), actor.type())
                 : new QueueTarget.Application(app.namespaceOrDefault(), app.appId());

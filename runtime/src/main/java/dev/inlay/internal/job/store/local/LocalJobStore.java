@@ -1,10 +1,10 @@
 package dev.inlay.internal.job.store.local;
 
-import dev.inlay.internal.job.model.QueueTarget;
 import com.google.protobuf.Any;
 import dev.inlay.component.AppIdentity;
 import dev.inlay.internal.app.JobMessages;
 import dev.inlay.internal.job.model.DocumentStore;
+import dev.inlay.internal.job.model.QueueTarget;
 import dev.inlay.internal.job.model.Trigger;
 import dev.inlay.internal.job.store.FailedJobs;
 import dev.inlay.internal.job.store.FailedTriggerStore;

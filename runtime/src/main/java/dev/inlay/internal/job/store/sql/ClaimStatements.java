@@ -1,8 +1,8 @@
 package dev.inlay.internal.job.store.sql;
 
-import dev.inlay.internal.job.model.QueueTarget;
 import com.google.protobuf.Any;
 import dev.inlay.internal.job.model.Micros;
+import dev.inlay.internal.job.model.QueueTarget;
 import dev.inlay.internal.job.model.Trigger;
 import dev.inlay.internal.job.store.JobStore;
 import dev.inlay.internal.job.store.QueueNames;

@@ -1,7 +1,7 @@
 package dev.inlay.internal.job.store.sql;
 
-import dev.inlay.internal.job.model.QueueTarget;
 import dev.inlay.internal.job.model.KeyRange;
+import dev.inlay.internal.job.model.QueueTarget;
 import dev.inlay.internal.job.store.JobStore;
 import dev.inlay.internal.job.store.QueueNames;
 import dev.inlay.internal.sql.Session;

@@ -1,10 +1,10 @@
 package dev.inlay.internal.job.store.sql;
 
-import dev.inlay.internal.job.model.QueueTarget;
 import com.google.protobuf.Any;
 import dev.inlay.internal.concurrent.Backlog;
 import dev.inlay.internal.job.model.DocumentStore;
 import dev.inlay.internal.job.model.Micros;
+import dev.inlay.internal.job.model.QueueTarget;
 import dev.inlay.internal.job.model.TaskNames;
 import dev.inlay.internal.job.model.TaskTable;
 import dev.inlay.internal.job.model.Trigger;
@@ -240,7 +240,9 @@ public class SqlJobStore implements JobStore {
 
     private static boolean hasUniqueName(Trigger job) {
         String name = job.job().getName();
-        return !(job.target() instanceof QueueTarget.ActorType) && TaskNames.methodOf(name) != null && !TaskNames.hasKey(name);
+        return !(job.target() instanceof QueueTarget.ActorType)
+                && TaskNames.methodOf(name) != null
+                && !TaskNames.hasKey(name);
     }
 
     private String queueOfDue(Trigger first) {

@@ -1,8 +1,8 @@
 package dev.inlay.internal.job.store.sql;
 
-import dev.inlay.internal.job.model.EnvelopeCodec;
 import com.google.protobuf.Any;
 import dev.inlay.internal.job.model.DuplicateRule;
+import dev.inlay.internal.job.model.EnvelopeCodec;
 import dev.inlay.internal.job.model.Micros;
 import dev.inlay.internal.job.model.Trigger;
 import dev.inlay.internal.job.store.QueueNames;
@@ -140,7 +140,9 @@ final class StagedChoices {
 
     private static OnDuplicate choiceOfRow(Row row) {
         Any data = JobRows.data(row);
-        return data == null ? OnDuplicate.DROP : EnvelopeCodec.decodeBeginning(data.getTypeUrl()).onDuplicate();
+        return data == null
+                ? OnDuplicate.DROP
+                : EnvelopeCodec.decodeBeginning(data.getTypeUrl()).onDuplicate();
     }
 
     /** The statement is always the same, so that it is only compiled once. */

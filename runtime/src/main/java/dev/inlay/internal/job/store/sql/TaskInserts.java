@@ -1,9 +1,9 @@
 package dev.inlay.internal.job.store.sql;
 
-import dev.inlay.internal.job.model.QueueTarget;
-import dev.inlay.internal.job.model.EnvelopeCodec;
 import com.google.protobuf.Any;
+import dev.inlay.internal.job.model.EnvelopeCodec;
 import dev.inlay.internal.job.model.Micros;
+import dev.inlay.internal.job.model.QueueTarget;
 import dev.inlay.internal.job.model.TaskNames;
 import dev.inlay.internal.job.model.TaskTable;
 import dev.inlay.internal.job.model.Trigger;
@@ -53,7 +53,8 @@ public final class TaskInserts {
         Destination forAnyKey() {
             return queue.startsWith(QueueNames.PARKED_FOR_KEY)
                     ? new Destination(
-                            QueueNames.parked(QueueNames.targetOf(queue).asMethod().withAnyKey()),
+                            QueueNames.parked(
+                                    QueueNames.targetOf(queue).asMethod().withAnyKey()),
                             staged)
                     : this;
         }

@@ -1,13 +1,13 @@
 package dev.inlay.internal.job.trigger;
 
-import dev.inlay.internal.job.model.QueueTarget;
-import dev.inlay.internal.job.model.EnvelopeCodec;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.inlay.formats.Fixture;
 import dev.inlay.internal.format.NewerFormatException;
+import dev.inlay.internal.job.model.EnvelopeCodec;
 import dev.inlay.internal.job.model.MethodOffer;
+import dev.inlay.internal.job.model.QueueTarget;
 import dev.inlay.internal.job.model.SchedulerDocuments;
 import dev.inlay.internal.job.model.TaskNames;
 import dev.inlay.internal.job.store.QueueNames;
@@ -20,7 +20,8 @@ import org.junit.jupiter.api.Test;
 /** What is stored for concurrency keys and for the choice for a duplicate. */
 class StoredTaskOptionsTests {
 
-    private static final QueueTarget.Method METHOD = new QueueTarget.Application("default", "shop").taskMethod("Mails.send");
+    private static final QueueTarget.Method METHOD =
+            new QueueTarget.Application("default", "shop").taskMethod("Mails.send");
 
     private static String entry(String name) throws IOException {
         return new Fixture("after-29c4e4d7/task-options.txt").entry(name);
@@ -31,7 +32,8 @@ class StoredTaskOptionsTests {
         String key = TaskNames.concurrencyKey("Café #1");
 
         assertThat(EnvelopeCodec.decodeBeginning(entry("type")).onDuplicate()).isEqualTo(OnDuplicate.RUN_AGAIN);
-        assertThat(EnvelopeCodec.decodeBeginning(entry("type")).concurrencyKey()).isEqualTo(key);
+        assertThat(EnvelopeCodec.decodeBeginning(entry("type")).concurrencyKey())
+                .isEqualTo(key);
         assertThat(QueueNames.parked(METHOD.withKey(key))).isEqualTo(entry("queue"));
     }
 

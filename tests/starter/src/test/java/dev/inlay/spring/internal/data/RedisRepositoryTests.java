@@ -1,9 +1,9 @@
 package dev.inlay.spring.internal.data;
 
-import dev.inlay.spring.data.EnableStateRepositories;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.inlay.spring.apps.ApplicationLauncher;
+import dev.inlay.spring.data.EnableStateRepositories;
 import dev.inlay.testkit.redis.EmbeddedRedis;
 import java.io.IOException;
 import java.nio.file.Path;

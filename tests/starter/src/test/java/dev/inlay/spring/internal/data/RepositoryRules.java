@@ -1,11 +1,11 @@
 package dev.inlay.spring.internal.data;
 
-import dev.inlay.spring.data.StateRepository;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
 import com.fasterxml.jackson.annotation.JsonGetter;
+import dev.inlay.spring.data.StateRepository;
 import dev.inlay.state.BlockingStateClient;
 import dev.inlay.state.StateClient;
 import java.util.List;

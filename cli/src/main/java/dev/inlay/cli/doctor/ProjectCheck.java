@@ -199,9 +199,7 @@ final class ProjectCheck {
                     "Write them as manifests with kind: Component, and check those"));
         }
         project.unreadable.forEach(file -> findings.add(new Finding(
-                Level.UNCHECKED,
-                project.relative(file) + " cannot be read",
-                "Correct it and save it as UTF-8, if it is for Dapr")));
+                Level.UNCHECKED, project.relative(file) + " cannot be read", "Correct it, if it is for Dapr")));
         if (findings.isEmpty()) {
             findings.add(new Finding(
                     Level.UNCHECKED,

@@ -1,7 +1,7 @@
 package dev.inlay.cli.doctor;
 
-import dev.inlay.internal.file.TextFiles;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.FileVisitResult;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -63,11 +63,11 @@ final class ProjectFiles {
         return name.substring(name.lastIndexOf('.') + 1).toLowerCase(Locale.ROOT);
     }
 
-    /** The text of a file, to sort the file. */
+    /** The ASCII of a file, to sort the file. Whoever validates the file reports a wrong encoding. */
     static String read(Path file) throws IOException {
         if (Files.size(file) > MAX_SIZE) {
             throw new IOException("it has more than " + MAX_SIZE + " bytes");
         }
-        return TextFiles.read(file);
+        return Files.readString(file, StandardCharsets.ISO_8859_1).replaceAll("[^\\x01-\\x7f]", "");
     }
 }

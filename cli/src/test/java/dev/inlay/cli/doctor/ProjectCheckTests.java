@@ -142,7 +142,7 @@ class ProjectCheckTests {
         Files.writeString(
                 folder.resolve("dapr.yaml"), "version: 1\n# Zürich\napps: []", Charset.forName("windows-1252"));
 
-        assertThat(findings()).singleElement().asString().contains("dapr.yaml", "UTF-8");
+        assertThat(findings()).singleElement().asString().contains("Windows-1252");
     }
 
     /** The validator refuses everything for the application {@code billing}. */

@@ -68,6 +68,11 @@ public final class Pem {
         return blocks;
     }
 
+    /** The ASCII of a file, which is all that the format has. So the encoding does not matter, and a binary file has no blocks. */
+    public static String text(byte[] content) {
+        return new String(content, StandardCharsets.ISO_8859_1).replace("\0", "");
+    }
+
     /**
      * All certificates in a text; may be empty.
      *

@@ -187,7 +187,7 @@ class JobsOnlyStartTests {
         assertThat(application.lines())
                 .filteredOn(line -> line.matches("(dev\\.inlay\\.(?!benchmarks)|dapr\\.).*"))
                 .filteredOn(line -> !line.contains("Scheduled the job 'nightly'") && !line.contains("is not ready yet"))
-                .anyMatch(line -> line.endsWith("no port is open until another application joins"))
+                .anyMatch(line -> line.endsWith("without dev.inlay:inlay-network"))
                 .hasSizeLessThanOrEqualTo(MAX_LINES);
     }
 }

@@ -32,7 +32,7 @@ class StartupClassesTests {
     private static final boolean IS_BOOT_3 = SpringBootVersion.getVersion().startsWith("3.");
 
     /** Lambdas count. The JDK's classes do not, so that the budget holds for each version of Java. */
-    private static final long BUDGET = IS_BOOT_3 ? 3_430 : 3_335;
+    private static final long BUDGET = IS_BOOT_3 ? 3_430 : 1;
 
     /** Up to three parts of the package of a class in the JVM's log, unless it is the JDK's. */
     private static final Pattern LOADED_PACKAGE =
@@ -48,19 +48,19 @@ class StartupClassesTests {
 
     private static Start plain;
     private static Start slim;
-    private static Start slimWithoutPort;
+    private static Start completeWithoutPort;
     private static Start complete;
 
     @BeforeAll
     static void start(@TempDir Path folder) throws IOException {
         try (Application withoutStarter = Application.start("plain", folder, withPort());
-                Application withSlim = Application.start("slim", folder, withPort())) {
+                Application withSlim = Application.start("slim", folder, "--inlay.start.port=when-needed")) {
             plain = withoutStarter.awaitStart();
             slim = withSlim.awaitStart();
         }
         try (Application withComplete = Application.start("complete", folder, withPort());
-                Application withoutPort = Application.start("slim", folder, "--inlay.start.port=when-needed")) {
-            slimWithoutPort = withoutPort.awaitStart();
+                Application withoutPort = Application.start("complete", folder, "--inlay.start.port=when-needed")) {
+            completeWithoutPort = withoutPort.awaitStart();
             complete = withComplete.awaitStart();
         }
     }
@@ -76,7 +76,7 @@ class StartupClassesTests {
         plain.classesByPackage().forEach((name, count) -> added.merge(name, -count, Long::sum));
         added.values().removeIf(count -> count == 0);
 
-        assertThat(added).containsKey("dev.inlay.internal.network.peer");
+        assertThat(added).containsKey("dev.inlay.internal").doesNotContainKey("io.grpc");
         assertThat(added.values().stream().mapToLong(Long::longValue).sum())
                 .as("""
                         Classes that the slim starter adds to the start of a web application. Load the new ones on first use, or, if \
@@ -101,9 +101,11 @@ class StartupClassesTests {
     void theClassesThatTheSlimStarterAddsAreListedForPreloading() throws IOException {
         Path lists = STARTERS.resolve("autoconfigure/src/main/resources/META-INF/inlay");
 
-        checkList(lists.resolve("startup-classes"), withoutSpring(slimWithoutPort.verifiedBeyond(plain)), !IS_BOOT_3);
+        checkList(lists.resolve("startup-classes"), withoutSpring(slim.verifiedBeyond(plain)), !IS_BOOT_3);
         checkList(
-                lists.resolve("startup-classes-port"), withoutSpring(slim.verifiedBeyond(slimWithoutPort)), !IS_BOOT_3);
+                lists.resolve("startup-classes-port"),
+                withoutSpring(complete.verifiedBeyond(completeWithoutPort)),
+                !IS_BOOT_3);
     }
 
     private static List<String> withoutSpring(List<String> classes) {
@@ -118,7 +120,7 @@ class StartupClassesTests {
 
         checkList(
                 starter.resolve("src/main/resources/META-INF/inlay/startup-classes-complete"),
-                complete.verifiedBeyond(slim),
+                completeWithoutPort.verifiedBeyond(slim),
                 true);
     }
 

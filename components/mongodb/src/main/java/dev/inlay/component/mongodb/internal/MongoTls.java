@@ -2,7 +2,6 @@ package dev.inlay.component.mongodb.internal;
 
 import com.mongodb.connection.SslSettings;
 import dev.inlay.component.InvalidComponentException;
-import dev.inlay.internal.file.TextFiles;
 import dev.inlay.internal.identity.Pem;
 import dev.inlay.internal.support.ErrorMessages;
 import io.netty.handler.ssl.JdkSslContext;
@@ -10,6 +9,7 @@ import io.netty.handler.ssl.SslContextBuilder;
 import io.netty.handler.ssl.SslProvider;
 import io.netty.handler.ssl.util.InsecureTrustManagerFactory;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.cert.X509Certificate;
 import java.util.List;
@@ -108,6 +108,6 @@ record MongoTls(
     }
 
     private static String read(String file) throws IOException {
-        return TextFiles.read(Path.of(file));
+        return Pem.text(Files.readAllBytes(Path.of(file)));
     }
 }

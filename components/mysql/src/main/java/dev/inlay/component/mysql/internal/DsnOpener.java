@@ -1,10 +1,11 @@
 package dev.inlay.component.mysql.internal;
 
 import dev.inlay.component.InvalidComponentException;
-import dev.inlay.internal.file.TextFiles;
+import dev.inlay.internal.identity.Pem;
 import dev.inlay.internal.sql.Session;
 import dev.inlay.internal.support.ErrorMessages;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.SQLException;
@@ -106,7 +107,7 @@ record DsnOpener(ConnectionSettings settings, String schema, boolean countsFound
     private static String certificates(Path file) {
         String fault;
         try {
-            String pem = TextFiles.read(file);
+            String pem = Pem.text(Files.readAllBytes(file));
             if (pem.contains(CERTIFICATE)) {
                 return pem.substring(pem.indexOf(CERTIFICATE));
             }

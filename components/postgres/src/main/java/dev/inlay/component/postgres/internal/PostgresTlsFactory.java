@@ -1,6 +1,5 @@
 package dev.inlay.component.postgres.internal;
 
-import dev.inlay.internal.file.TextFiles;
 import dev.inlay.internal.identity.Pem;
 import dev.inlay.internal.identity.PemManagers;
 import dev.inlay.internal.support.ErrorMessages;
@@ -120,7 +119,8 @@ public final class PostgresTlsFactory extends SSLSocketFactory {
     /** Those of the JVM as well, on which a connection string without {@code sslrootcert} may rely. */
     private static List<X509Certificate> defaultRoots() {
         try {
-            List<X509Certificate> roots = new ArrayList<>(Pem.certificates(TextFiles.read(defaultRootFile())));
+            List<X509Certificate> roots =
+                    new ArrayList<>(Pem.certificates(Pem.text(Files.readAllBytes(defaultRootFile()))));
             TrustManagerFactory ofJvm = TrustManagerFactory.getInstance(TrustManagerFactory.getDefaultAlgorithm());
             ofJvm.init((KeyStore) null);
             roots.addAll(List.of(((X509TrustManager) ofJvm.getTrustManagers()[0]).getAcceptedIssuers()));
@@ -145,7 +145,7 @@ public final class PostgresTlsFactory extends SSLSocketFactory {
         try (InputStream resource = Files.exists(Path.of(file))
                 ? null
                 : PostgresTlsFactory.class.getClassLoader().getResourceAsStream(file)) {
-            return TextFiles.decode(resource == null ? Files.readAllBytes(Path.of(file)) : resource.readAllBytes());
+            return Pem.text(resource == null ? Files.readAllBytes(Path.of(file)) : resource.readAllBytes());
         } catch (IOException e) {
             throw new IllegalArgumentException(parameter + " cannot be read: " + ErrorMessages.of(e), e);
         }

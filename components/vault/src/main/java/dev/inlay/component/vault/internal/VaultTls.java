@@ -3,7 +3,6 @@ package dev.inlay.component.vault.internal;
 import dev.inlay.component.ComponentContext;
 import dev.inlay.component.ComponentMetadata;
 import dev.inlay.component.InvalidComponentException;
-import dev.inlay.internal.file.TextFiles;
 import dev.inlay.internal.identity.Pem;
 import dev.inlay.internal.support.ErrorMessages;
 import io.netty.handler.ssl.SslContextBuilder;
@@ -119,7 +118,7 @@ final class VaultTls {
         List<X509Certificate> found = new ArrayList<>();
         try (Stream<Path> files = Files.walk(path, FileVisitOption.FOLLOW_LINKS)) {
             for (Path file : files.filter(Files::isRegularFile).toList()) {
-                found.addAll(Pem.certificates(TextFiles.read(file)));
+                found.addAll(Pem.certificates(Pem.text(Files.readAllBytes(file))));
             }
         }
         return found;

@@ -1,19 +1,28 @@
 package dev.inlay.spring.internal.modules;
 
+import dev.inlay.binding.Binding;
 import dev.inlay.component.ComponentManifest;
 import dev.inlay.component.MetadataItem;
+import dev.inlay.internal.binding.Directions;
 import dev.inlay.internal.boot.MissingModuleException;
 import dev.inlay.internal.component.ComponentResources;
 import dev.inlay.internal.component.Manifests;
 import dev.inlay.internal.component.ResourceKind;
+import dev.inlay.pubsub.Topic;
 import dev.inlay.spring.InlayProperties;
 import java.util.ArrayList;
-import java.util.HashSet;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 import org.springframework.beans.factory.ListableBeanFactory;
 import org.springframework.core.annotation.AnnotatedElementUtils;
+import org.springframework.core.annotation.MergedAnnotations;
+import org.springframework.core.annotation.MergedAnnotations.SearchStrategy;
+import org.springframework.core.env.PropertyResolver;
 import org.springframework.stereotype.Controller;
 import org.springframework.util.ClassUtils;
 import org.springframework.util.ReflectionUtils;
@@ -24,24 +33,28 @@ import org.springframework.web.bind.annotation.RequestMethod;
 public final class RouteCheck {
 
     private static final List<String> INIT_ROUTES = List.of("/dapr/subscribe", "/dapr/config");
-    private static final String JOB_ROUTES = "/job/";
+    private static final Pattern JOB_ROUTE = Pattern.compile("/job/[^/]+");
+
+    /** Those of the modules that do not bring the network. */
+    private static final Set<String> OUTPUT_BINDINGS = Set.of(
+            "bindings.localstorage", "bindings.postgres", "bindings.postgresql", "bindings.redis", "bindings.smtp");
 
     private RouteCheck() {}
 
     /** @throws MissingModuleException if the runtime would call a route */
-    public static void run(ListableBeanFactory beans, Manifests manifests, InlayProperties properties) {
+    public static void run(
+            ListableBeanFactory beans, PropertyResolver placeholders, Manifests manifests, InlayProperties properties) {
         manifests
                 .resources(ResourceKind.SUBSCRIPTION)
                 .forEach(each -> refuse("The Subscription '" + each.name() + "'"));
-        Set<String> bindings = routesOfBindings(manifests, properties);
-        for (String name : beans.getBeanNamesForAnnotation(Controller.class)) {
-            Stream.ofNullable(beans.getType(name, false))
-                    .flatMap(type -> routesOf(ClassUtils.getUserClass(type)).stream())
-                    .filter(route -> INIT_ROUTES.contains(route.path())
-                            || (route.takesPost()
-                                    && (route.path().startsWith(JOB_ROUTES) || bindings.contains(route.path()))))
-                    .forEach(route -> refuse("A call of the route " + route.path()));
-        }
+        Map<String, String> bindings = inputBindingsByRoute(manifests, properties);
+        typesOf(beans, beans.getBeanNamesForAnnotation(Controller.class))
+                .flatMap(type -> routesOf(type, placeholders).stream())
+                .filter(route -> route.hasTopic()
+                        || INIT_ROUTES.contains(route.path())
+                        || (route.takesPost() && JOB_ROUTE.matcher(route.path()).matches())
+                        || (route.takesPost() && lacksMethod(bindings.get(route.path()), beans, placeholders)))
+                .forEach(route -> refuse("A call of the route " + route.path()));
     }
 
     private static void refuse(String feature) {
@@ -49,39 +62,69 @@ public final class RouteCheck {
                 feature, "set inlay.invoke.serve=false if Inlay is to call no route of the application");
     }
 
-    private static Set<String> routesOfBindings(Manifests manifests, InlayProperties properties) {
-        Set<String> routes = new HashSet<>();
-        for (ComponentManifest component : ComponentResources.allOf(manifests.resources())) {
-            if (component.type().startsWith("bindings.")) {
-                routes.add(join(component.name(), ""));
-                for (MetadataItem item : component.metadata()) {
-                    if (item instanceof MetadataItem.Value(String field, String value)
-                            && field.equalsIgnoreCase("route")) {
-                        routes.add(join(value, ""));
-                    }
-                }
-            }
-        }
-        properties.components().forEach((name, component) -> {
-            if (String.valueOf(component.type()).startsWith("bindings.")) {
-                routes.add(join(component.metadata().getOrDefault("route", name), ""));
-            }
-        });
-        return routes;
+    private static Stream<Class<?>> typesOf(ListableBeanFactory beans, String[] names) {
+        return Stream.of(names)
+                .flatMap(name -> Stream.ofNullable(beans.getType(name, false)))
+                .map(ClassUtils::getUserClass);
     }
 
-    private record MappedRoute(String path, boolean takesPost) {}
+    /** A method with {@code @Binding} gets the events instead of the route. */
+    private static boolean lacksMethod(
+            @Nullable String binding, ListableBeanFactory beans, PropertyResolver placeholders) {
+        return binding != null
+                && typesOf(beans, beans.getBeanDefinitionNames())
+                        .filter(type -> !type.getName().startsWith("org.springframework."))
+                        .flatMap(type -> Stream.of(ReflectionUtils.getAllDeclaredMethods(type)))
+                        .flatMap(method ->
+                                Stream.ofNullable(AnnotatedElementUtils.findMergedAnnotation(method, Binding.class)))
+                        .noneMatch(each ->
+                                placeholders.resolvePlaceholders(each.value()).equals(binding));
+    }
 
-    private static List<MappedRoute> routesOf(Class<?> controller) {
+    private static Map<String, String> inputBindingsByRoute(Manifests manifests, InlayProperties properties) {
+        Map<String, String> names = new HashMap<>();
+        for (ComponentManifest component : ComponentResources.allOf(manifests.resources())) {
+            Map<String, String> metadata = new HashMap<>();
+            for (MetadataItem item : component.metadata()) {
+                if (item instanceof MetadataItem.Value(String field, String value)) {
+                    metadata.put(field, value);
+                }
+            }
+            addIfInput(component.name(), component.type(), metadata, names);
+        }
+        properties
+                .components()
+                .forEach((name, each) -> addIfInput(name, String.valueOf(each.type()), each.metadata(), names));
+        return names;
+    }
+
+    private static void addIfInput(String name, String type, Map<String, String> metadata, Map<String, String> names) {
+        if (type.startsWith("bindings.")
+                && !OUTPUT_BINDINGS.contains(type)
+                && !metadata.getOrDefault(Directions.FIELD, "").strip().equalsIgnoreCase(Directions.OUTPUT)) {
+            names.put(join(metadata.getOrDefault("route", name), ""), name);
+        }
+    }
+
+    private record MappedRoute(String path, boolean takesPost, boolean hasTopic) {}
+
+    private static List<MappedRoute> routesOf(Class<?> controller, PropertyResolver placeholders) {
         RequestMapping outer = AnnotatedElementUtils.findMergedAnnotation(controller, RequestMapping.class);
         List<MappedRoute> routes = new ArrayList<>();
         ReflectionUtils.doWithMethods(controller, method -> {
             RequestMapping mapping = AnnotatedElementUtils.findMergedAnnotation(method, RequestMapping.class);
-            if (mapping != null) {
-                boolean takesPost = mapping.method().length == 0
-                        || List.of(mapping.method()).contains(RequestMethod.POST);
-                for (String prefix : outer == null ? List.of("") : pathsOf(outer)) {
-                    pathsOf(mapping).forEach(path -> routes.add(new MappedRoute(join(prefix, path), takesPost)));
+            if (mapping == null) {
+                return;
+            }
+            boolean takesPost =
+                    mapping.method().length == 0 || List.of(mapping.method()).contains(RequestMethod.POST);
+            boolean hasTopic = MergedAnnotations.from(method, SearchStrategy.TYPE_HIERARCHY)
+                    .isPresent(Topic.class);
+            for (String prefix : outer == null ? List.of("") : pathsOf(outer)) {
+                for (String path : pathsOf(mapping)) {
+                    String resolved =
+                            join(placeholders.resolvePlaceholders(prefix), placeholders.resolvePlaceholders(path));
+                    routes.add(new MappedRoute(resolved, takesPost, hasTopic));
                 }
             }
         });
@@ -92,11 +135,7 @@ public final class RouteCheck {
         return mapping.path().length == 0 ? List.of("") : List.of(mapping.path());
     }
 
-    /** A placeholder for a base path, as Dapr's SDK has one, is empty by default. */
     private static String join(String prefix, String path) {
-        return ("/" + prefix + "/" + path)
-                .replaceAll("\\$\\{[^}]*}", "")
-                .replaceAll("/+", "/")
-                .replaceFirst("/$", "");
+        return ("/" + prefix + "/" + path).replaceAll("/+", "/").replaceFirst("/$", "");
     }
 }

@@ -22,6 +22,7 @@ import dev.inlay.peer.PeerAddress;
 import dev.inlay.pubsub.MessageBroker;
 import dev.inlay.spring.InlayProperties;
 import dev.inlay.spring.StartProperties;
+import dev.inlay.spring.internal.modules.ModuleCheck;
 import dev.inlay.spring.internal.workflow.WorkflowType;
 import dev.inlay.state.StateStore;
 import java.util.LinkedHashMap;
@@ -127,9 +128,14 @@ public final class StartupSummary implements ApplicationListener<AvailabilityCha
         return address == null || PortlessAddress.is(address) ? "" : " at " + address;
     }
 
-    /** Empty unless {@code inlay.start.port} is why other applications cannot call this one. */
+    /** Empty unless {@code inlay.start.port} or a missing module is why other applications cannot call this one. */
     private String closedPort(InlayRuntime runtime) {
         InlayProperties properties = beans.getBean(InlayProperties.class);
+        if (!ModuleCheck.HAS_NETWORK
+                && !properties.isolated()
+                && properties.invoke().serve()) {
+            return "; no other application can call this one without dev.inlay:inlay-network";
+        }
         boolean opensWhenNeeded =
                 properties.start().effectivePort(ManagedRuntime.of(runtime).clusterStatus() != null)
                         == StartProperties.Port.WHEN_NEEDED;

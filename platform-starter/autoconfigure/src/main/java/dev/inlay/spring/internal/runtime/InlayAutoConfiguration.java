@@ -190,7 +190,7 @@ public class InlayAutoConfiguration {
         }
         InlayRuntime runtime = builder.build();
         if (!ModuleCheck.HAS_NETWORK && properties.invoke().serve() && !properties.isolated() && isWeb(context)) {
-            RouteCheck.run(context, runtime.client(Manifests.class), properties);
+            RouteCheck.run(context, environment, runtime.client(Manifests.class), properties);
         }
         LazyWorkflows workflows = runtime.client(LazyWorkflows.class);
         workflows.writeDaprReminders(properties.workflows().daprReminders());

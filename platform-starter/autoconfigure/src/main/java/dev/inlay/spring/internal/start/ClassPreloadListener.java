@@ -2,6 +2,7 @@ package dev.inlay.spring.internal.start;
 
 import dev.inlay.internal.support.DetachedThreads;
 import dev.inlay.spring.internal.EnabledProperty;
+import dev.inlay.spring.internal.modules.ModuleCheck;
 import java.io.IOException;
 import java.io.InputStream;
 import java.lang.reflect.Constructor;
@@ -82,7 +83,7 @@ final class ClassPreloadListener implements ApplicationListener<SpringApplicatio
 
     private void preloadFor(Environment environment) {
         List<String> lists = new ArrayList<>(LISTS);
-        if (!StartGuesses.mayKeepPortClosed(environment)) {
+        if (ModuleCheck.HAS_NETWORK && !StartGuesses.mayKeepPortClosed(environment)) {
             lists.add(PORT_LIST);
         }
         boolean usesFiles = !StartGuesses.mayHaveCluster(environment);

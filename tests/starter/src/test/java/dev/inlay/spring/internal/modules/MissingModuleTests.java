@@ -3,7 +3,9 @@ package dev.inlay.spring.internal.modules;
 import static org.assertj.core.api.Assertions.assertThatIllegalStateException;
 import static org.assertj.core.api.Assertions.assertThatNoException;
 
+import dev.inlay.binding.Binding;
 import dev.inlay.internal.component.Manifests;
+import dev.inlay.pubsub.Topic;
 import dev.inlay.spring.InlayProperties;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -42,7 +44,20 @@ class MissingModuleTests {
     }
 
     @RestController
+    static class WithTopicRoute {
+        @Topic("orders")
+        @PostMapping("/events")
+        void order() {}
+    }
+
+    @RestController
     static class JobBoard {
+        @PostMapping({"/job/{id}/apply", "${api.base:/api}/job/search", "/tick"})
+        void apply() {}
+
+        @Binding("tick")
+        void tick() {}
+
         @GetMapping("/job/{id}")
         void offer() {}
 
@@ -57,12 +72,14 @@ class MissingModuleTests {
 
     private void checkRoutes(Class<?> controller) {
         context.registerBean(controller);
-        InlayProperties properties = properties("inlay.components.tick.type=bindings.cron");
-        RouteCheck.run(context.getBeanFactory(), new Manifests(List.of(), List.of()), properties);
+        InlayProperties properties =
+                properties("inlay.components.tick.type=bindings.cron", "inlay.components.orders.type=bindings.smtp");
+        RouteCheck.run(
+                context.getBeanFactory(), context.getEnvironment(), new Manifests(List.of(), List.of()), properties);
     }
 
     @ParameterizedTest
-    @ValueSource(classes = {Subscribing.class, WithJobRoute.class, WithBindingRoute.class})
+    @ValueSource(classes = {Subscribing.class, WithJobRoute.class, WithBindingRoute.class, WithTopicRoute.class})
     void aRouteThatTheRuntimeWouldCallNeedsTheNetwork(Class<?> controller) {
         assertThatIllegalStateException()
                 .isThrownBy(() -> checkRoutes(controller))

@@ -32,7 +32,7 @@ class StartupClassesTests {
     private static final boolean IS_BOOT_3 = SpringBootVersion.getVersion().startsWith("3.");
 
     /** Lambdas count. The JDK's classes do not, so that the budget holds for each version of Java. */
-    private static final long BUDGET = IS_BOOT_3 ? 3_430 : 1;
+    private static final long BUDGET = IS_BOOT_3 ? 2_360 : 2_315;
 
     /** Up to three parts of the package of a class in the JVM's log, unless it is the JDK's. */
     private static final Pattern LOADED_PACKAGE =

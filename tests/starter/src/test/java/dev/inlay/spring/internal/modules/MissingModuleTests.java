@@ -45,7 +45,7 @@ class MissingModuleTests {
 
     @RestController
     static class WithTopicRoute {
-        @Topic("orders")
+        @Topic(name = "orders")
         @PostMapping("/events")
         void order() {}
     }

@@ -85,7 +85,7 @@ class HostileManifestTests {
     void invalidUtf8IsRejected() {
         assertThat(loader.parse("evil.yaml", new byte[] {'a', ':', ' ', (byte) 0xC3, 0x28}, faults))
                 .isEmpty();
-        assertThat(faults).singleElement().asString().contains("evil.yaml: line ", "save the file as UTF-8");
+        assertThat(faults).singleElement().asString().contains("evil.yaml: it is not UTF-8", "save the file as UTF-8");
     }
 
     @Test

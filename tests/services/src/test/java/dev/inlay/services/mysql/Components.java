@@ -61,7 +61,7 @@ final class Components implements AfterEachCallback {
 
     private static ComponentFactory factory(String kind, Source source) {
         try {
-            Constructor<?> factory = Class.forName("dev.inlay.component.mysql.MySql" + kind + "Factory")
+            Constructor<?> factory = Class.forName("dev.inlay.component.mysql.internal.MySql" + kind + "Factory")
                     .getDeclaredConstructor(Supplier.class);
             factory.setAccessible(true);
             Supplier<ApplicationConnections> application = () -> source;

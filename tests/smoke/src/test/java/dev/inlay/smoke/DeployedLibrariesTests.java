@@ -227,10 +227,12 @@ class DeployedLibrariesTests {
 
     @Test
     void theJavadocHasApiAndSpiButNoPlumbing() throws IOException {
-        try (FileSystem jar = FileSystems.newFileSystem(deployed("inlay-runtime", "-javadoc.jar"))) {
+        try (FileSystem jar = FileSystems.newFileSystem(deployed("inlay-api", "-javadoc.jar"))) {
             assertThat(Files.readString(jar.getPath("allclasses-index.html")))
                     .contains("StateClient.html", "StateStore.html")
-                    .doesNotContain("StateBlock.html", "/internal/");
+                    .doesNotContain("Durations.html", "/internal/");
+        }
+        try (FileSystem jar = FileSystems.newFileSystem(deployed("inlay-runtime", "-javadoc.jar"))) {
             assertThat(Files.readString(jar.getPath("dev/inlay/InlayRuntimes.Builder.html")))
                     .contains("id=\"defaultStore(")
                     .doesNotContain("id=\"telemetry(");

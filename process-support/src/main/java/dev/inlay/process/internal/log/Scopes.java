@@ -11,7 +11,7 @@ final class Scopes {
 
     /** Scopes by prefix of the logger's name. The first match applies. */
     private static final List<Map.Entry<String, String>> BY_PREFIX = List.of(
-            Map.entry("runtime/src/main/java/dev/inlay/internal/endpoint/Router.java", "dapr.runtime.http-info"),
+            Map.entry("dev.inlay.internal.endpoint.Router", "dapr.runtime.http-info"),
             Map.entry("dev.inlay.internal.network.api.grpc.LoggingInterceptor", "dapr.runtime.grpc.api-info"),
             Map.entry("dev.inlay.internal.schedule.TriggerLog", "dapr.runtime.scheduler"),
             Map.entry("dev.inlay.internal.job.client.JobDelivery", "dapr.runtime.scheduler.cluster"),

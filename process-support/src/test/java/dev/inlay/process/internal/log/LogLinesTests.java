@@ -2,6 +2,7 @@ package dev.inlay.process.internal.log;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.inlay.internal.endpoint.Router;
 import dev.inlay.time.TimeSource;
 import java.io.ByteArrayOutputStream;
 import java.nio.charset.StandardCharsets;
@@ -220,5 +221,10 @@ class LogLinesTests {
     @CsvSource({"warning", "trace", "''", "panic"})
     void otherLogLevelsAreUnknown(String option) {
         assertThat(Severity.of(option)).isEmpty();
+    }
+
+    @Test
+    void theLogOfApiCallsHasTheScopeThatItHasInDapr() {
+        assertThat(Scopes.of(Router.class.getName())).isEqualTo("dapr.runtime.http-info");
     }
 }
